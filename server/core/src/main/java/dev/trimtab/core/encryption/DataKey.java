@@ -10,6 +10,8 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -30,9 +32,20 @@ public final class DataKey {
     /** How much longer something is when it is encrypted. */
     public static final int OVERHEAD_BYTES = NONCE_BYTES + TAG_BYTES;
 
+    private static final int IDLE_MAX = 16;
+
     private final SecretKeySpec key;
     private final byte[] subkey;
     private final SecureRandom random = new SecureRandom();
+    /** To make the ciphers takes several times as long as to encrypt a transaction, so they are used again. */
+    private final Queue<Ciphers> idle = new ArrayBlockingQueue<>(IDLE_MAX);
+
+    /**
+     * What one thread needs for one piece.
+     *
+     * @param blocks AES on each block by itself, which is safe for what is no message
+     */
+    private record Ciphers(Cipher blocks, Cipher message) {}
 
     /** @param key of {@value #BYTES} bytes */
     public DataKey(byte[] key) {
@@ -40,7 +53,11 @@ public final class DataKey {
             throw new IllegalArgumentException("a key has " + BYTES + " bytes, not " + key.length);
         }
         this.key = new SecretKeySpec(key, "AES");
-        this.subkey = doubled(blocks(new byte[BLOCK_BYTES]));
+        try {
+            this.subkey = doubled(newCiphers(this.key).blocks().doFinal(new byte[BLOCK_BYTES]));
+        } catch (GeneralSecurityException e) {
+            throw missing(e);
+        }
     }
 
     public static DataKey random() {
@@ -74,7 +91,9 @@ public final class DataKey {
     byte[] encrypt(String purpose, byte[] plain, byte[] nonce) {
         try {
             byte[] encrypted = Arrays.copyOf(nonce, plain.length + OVERHEAD_BYTES);
-            cipher(Cipher.ENCRYPT_MODE, purpose, nonce).doFinal(plain, 0, plain.length, encrypted, NONCE_BYTES);
+            Ciphers ciphers = ciphers(Cipher.ENCRYPT_MODE, purpose, nonce);
+            ciphers.message().doFinal(plain, 0, plain.length, encrypted, NONCE_BYTES);
+            idle.offer(ciphers);
             return encrypted;
         } catch (GeneralSecurityException e) {
             throw missing(e);
@@ -91,8 +110,10 @@ public final class DataKey {
             throw new IOException("it is too short to be encrypted");
         }
         try {
-            return cipher(Cipher.DECRYPT_MODE, purpose, Arrays.copyOf(encrypted, NONCE_BYTES))
-                    .doFinal(encrypted, NONCE_BYTES, encrypted.length - NONCE_BYTES);
+            Ciphers ciphers = ciphers(Cipher.DECRYPT_MODE, purpose, Arrays.copyOf(encrypted, NONCE_BYTES));
+            byte[] plain = ciphers.message().doFinal(encrypted, NONCE_BYTES, encrypted.length - NONCE_BYTES);
+            idle.offer(ciphers);
+            return plain;
         } catch (AEADBadTagException e) {
             throw new IOException("it is damaged, or was encrypted with another key", e);
         } catch (GeneralSecurityException e) {
@@ -110,16 +131,18 @@ public final class DataKey {
         return new EncryptedInput(this, purpose, from);
     }
 
-    private Cipher cipher(int mode, String purpose, byte[] nonce) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        var own = new SecretKeySpec(ownKey(nonce), "AES");
+    private Ciphers ciphers(int mode, String purpose, byte[] nonce) throws GeneralSecurityException {
+        Ciphers used = idle.poll();
+        Ciphers ciphers = used == null ? newCiphers(key) : used;
+        Cipher cipher = ciphers.message();
+        var own = new SecretKeySpec(ownKey(ciphers.blocks(), nonce), "AES");
         cipher.init(mode, own, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, NONCE_BYTES / 2, NONCE_BYTES / 2));
         cipher.updateAAD(purpose.getBytes(UTF_8));
-        return cipher;
+        return ciphers;
     }
 
     /** The key of one piece, from the first half of its nonce. */
-    private byte[] ownKey(byte[] nonce) {
+    private byte[] ownKey(Cipher aes, byte[] nonce) throws GeneralSecurityException {
         ByteBuffer two = ByteBuffer.allocate(2 * BLOCK_BYTES);
         for (byte counter = 1; counter <= 2; counter++) {
             two.put(new byte[] {0, counter, 'X', 0}).put(nonce, 0, NONCE_BYTES / 2);
@@ -128,18 +151,13 @@ public final class DataKey {
         for (int i = 0; i < blocks.length; i++) {
             blocks[i] ^= subkey[i % BLOCK_BYTES];
         }
-        return blocks(blocks);
+        return aes.doFinal(blocks);
     }
 
-    /** AES on each block by itself, which is safe for what is no message. */
-    private byte[] blocks(byte[] blocks) {
-        try {
-            Cipher aes = Cipher.getInstance("AES/ECB/NoPadding");
-            aes.init(Cipher.ENCRYPT_MODE, key);
-            return aes.doFinal(blocks);
-        } catch (GeneralSecurityException e) {
-            throw missing(e);
-        }
+    private static Ciphers newCiphers(SecretKeySpec key) throws GeneralSecurityException {
+        Cipher blocks = Cipher.getInstance("AES/ECB/NoPadding");
+        blocks.init(Cipher.ENCRYPT_MODE, key);
+        return new Ciphers(blocks, Cipher.getInstance("AES/GCM/NoPadding"));
     }
 
     /** In the field that CMAC counts in. Source: NIST SP 800-38B section 6.1. */
