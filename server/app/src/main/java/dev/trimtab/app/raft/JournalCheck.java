@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.IntSummaryStatistics;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -25,6 +26,8 @@ import java.util.regex.Pattern;
  */
 final class JournalCheck {
     private static final int SNAPSHOT_HEADER_BYTES = 64;
+    /** What earlier versions allowed. */
+    private static final int EARLIER_ENTRY_BYTES_MAX = 1024 * 1024;
 
     private final Path folder;
     private final String prefix;
@@ -39,15 +42,18 @@ final class JournalCheck {
     /**
      * Reads every entry once.
      *
+     * @return the size of entries that Atomix has to be opened with; it takes a larger one for the end of the log
      * @throws StartException when the log or a snapshot is damaged
      */
-    void run() {
+    int run() {
+        int readable = Math.max(entryBytesMax, EARLIER_ENTRY_BYTES_MAX);
+        int largest = 0;
         try {
             NavigableMap<Long, Path> segments = files(Pattern.compile(Pattern.quote(prefix) + "-([0-9]+)\\.log"));
             long next = -1;
             while (!segments.isEmpty()) {
                 var entry = segments.pollFirstEntry();
-                var segment = new JournalSegment(entry.getKey(), entry.getValue(), entryBytesMax);
+                var segment = new JournalSegment(entry.getKey(), entry.getValue(), readable);
                 boolean last = segments.isEmpty();
                 if (last && segment.isUnwritten()) {
                     Files.delete(segment.file()); // made just before a crash; nothing was ever in it
@@ -59,8 +65,11 @@ final class JournalCheck {
                 } else if (first != next) {
                     throw segment.damaged("it begins at entry " + first + " and not at " + next);
                 }
-                next = first + segment.countEntries(last);
+                IntSummaryStatistics sizes = segment.readEntries(last);
+                next = first + sizes.getCount();
+                largest = Math.max(largest, sizes.getMax());
             }
+            return largest + JournalSegment.ENTRY_HEADER_BYTES > entryBytesMax ? readable : entryBytesMax;
         } catch (IOException e) {
             throw new StartException("the log in " + folder + " cannot be read: " + e.getMessage(), e);
         }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.IntSummaryStatistics;
 import java.util.zip.CRC32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 record JournalSegment(long id, Path file, int entryBytesMax) {
     private static final Logger LOG = LoggerFactory.getLogger(JournalSegment.class);
     private static final int HEADER_BYTES = 64;
-    private static final int ENTRY_HEADER_BYTES = 8;
+    static final int ENTRY_HEADER_BYTES = 8;
     private static final int SECTOR_BYTES = 512;
     /** A block as it is before anything is written to it. */
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(64 * 1024).asReadOnlyBuffer();
@@ -60,13 +61,13 @@ record JournalSegment(long id, Path file, int entryBytesMax) {
      * Reads every entry.
      *
      * @param last whether it is the log's last segment, whose last entries may be torn: those are zeroed
-     * @return how many there are
+     * @return their sizes
      * @throws StartException when an entry does not read and is not torn; the file is as it was
      */
-    long countEntries(boolean last) throws IOException {
+    IntSummaryStatistics readEntries(boolean last) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             long at = HEADER_BYTES;
-            long entries = 0;
+            var entries = new IntSummaryStatistics();
             while (true) {
                 int length = entryAt(channel, at);
                 if (length <= 0) {
@@ -74,7 +75,7 @@ record JournalSegment(long id, Path file, int entryBytesMax) {
                     return entries;
                 }
                 at += ENTRY_HEADER_BYTES + length;
-                entries++;
+                entries.accept(length);
             }
         }
     }

@@ -39,6 +39,8 @@ import org.slf4j.LoggerFactory;
 public final class RaftConfigStore implements ConfigStore, BackupPart {
     private static final Logger LOG = LoggerFactory.getLogger(RaftConfigStore.class);
     private static final int LEASE_CHARS_MAX = 200;
+    /** Less than this is replayed sooner than anybody notices. */
+    private static final int SNAPSHOT_WORTH_BYTES = 2 * 1024 * 1024;
 
     private final RaftSettings settings;
     private final DataFolder data;
@@ -91,13 +93,15 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     }
 
     private static RaftConfigStore open(RaftSettings settings, DataFolder data) {
-        new JournalCheck(data.raft(), RaftNode.GROUP, settings.bounds().entryBytesMax()).run();
+        int entryBytesMax =
+                new JournalCheck(data.raft(), RaftNode.GROUP, settings.bounds().entryBytesMax()).run();
         TransactionFiles transactions = openTransactions(settings, data);
         var view = new StoreView(firstState(data.origin(), transactions));
         var space = new DiskSpace(data.raft(), settings.bounds());
         var flush = new JournalFlush(space);
         var type = new StorePrimitiveType(view, data.origin(), transactions, flush, settings.key());
-        RaftNode node = RaftNode.open(settings, data.raft(), type, flush);
+        RaftNode node = RaftNode.open(
+                settings.withBounds(settings.bounds().withEntryBytesMax(entryBytesMax)), data.raft(), type, flush);
         var proposer = new Proposer(node.client(), type, view, settings);
         var store = new RaftConfigStore(settings, data, space, transactions, node, view, proposer);
         try {
@@ -105,7 +109,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
             store.join();
             return store;
         } catch (RuntimeException e) {
-            store.close();
+            store.close(false);
             throw e;
         }
     }
@@ -326,8 +330,23 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     /** Closes in bounded time; what is under way then has an unknown outcome. A second call does nothing. */
     @Override
     public void close() {
+        close(isSnapshotWanted());
+    }
+
+    /** Not in a group: a member that is a little behind would be sent the snapshot, and miss the transactions before it. */
+    private boolean isSnapshotWanted() {
+        return settings.members().isEmpty()
+                && view.appliedBytes() >= SNAPSHOT_WORTH_BYTES
+                && !view.failed()
+                && !space.isShort();
+    }
+
+    private void close(boolean withSnapshot) {
         if (closed.compareAndSet(false, true)) {
             proposer.close();
+            if (withSnapshot) {
+                node.takeClosingSnapshot();
+            }
             node.close();
             closeTransactions();
             data.close();

@@ -104,6 +104,11 @@ final class RaftNode implements AutoCloseable {
         return server.compact();
     }
 
+    /** Takes a snapshot at once and waits for it, in bounded time; called just before {@link #close}. */
+    void takeClosingSnapshot() {
+        await(ClosingSnapshot.take(context), CLOSE_TIMEOUT, "snapshot");
+    }
+
     /** Place in the log of the newest snapshot that is complete, with which a restart begins; 0 when there is none. */
     long snapshotIndex() {
         var snapshot = context.getSnapshotStore().getCurrentSnapshot();

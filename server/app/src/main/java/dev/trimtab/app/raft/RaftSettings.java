@@ -38,8 +38,8 @@ public record RaftSettings(
     /**
      * How large things may become.
      *
-     * @param entryBytesMax largest entry of the log, 4 KiB to 16 MiB; a larger batch is split; default 1 MiB. Every open
-     *     segment holds buffers of twice this size
+     * @param entryBytesMax largest entry of the log, 4 KiB to 16 MiB; a larger batch is split; default 256 KiB. For
+     *     every entry that it applies, Atomix reads four times this size from the log
      * @param segmentBytesMax size of one file of the log, at least four entries; default 32 MiB. The log is compacted in whole
      *     files
      * @param transactionBytesMax largest batch, at least one entry and at most 1 GiB; default 64 MiB
@@ -50,7 +50,7 @@ public record RaftSettings(
         private static final int KIB = 1024;
         private static final int MIB = 1024 * KIB;
 
-        public static final Bounds DEFAULT = new Bounds(MIB, 32 * MIB, 64 * MIB, 8);
+        public static final Bounds DEFAULT = new Bounds(256 * KIB, 32 * MIB, 64 * MIB, 8);
 
         public Bounds {
             require(entryBytesMax >= 4 * KIB && entryBytesMax <= 16 * MIB, "entry-bytes-max", entryBytesMax);
@@ -60,6 +60,10 @@ public record RaftSettings(
                     "transaction-bytes-max",
                     transactionBytesMax);
             require(inFlightMax >= 1 && inFlightMax <= 16, "in-flight-max", inFlightMax);
+        }
+
+        Bounds withEntryBytesMax(int other) {
+            return new Bounds(other, segmentBytesMax, transactionBytesMax, inFlightMax);
         }
     }
 

@@ -100,6 +100,7 @@ final class StoreService implements PrimitiveService {
         var operation = StoreOperation.decode(key.decrypt(Proposer.PURPOSE, commit.value()));
         // Parts are forced one by one, although nothing is promised for them: whoever commits next would wait for all.
         flush.upTo(index);
+        view.countApplied(commit.value().length);
         if (operation instanceof StoreOperation.Stage(int offset, byte[] part)) {
             return view.apply(index, _ -> {
                 staged.stage(session, offset, part);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ final class StoreView {
     private final Condition advanced = lock.writeLock().newCondition();
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final AtomicLong appliedBytes = new AtomicLong();
     private StoreState state;
     private long appliedIndex;
 
@@ -55,6 +57,15 @@ final class StoreView {
             return other;
         });
         wakeWatchers();
+    }
+
+    void countApplied(int bytes) {
+        appliedBytes.addAndGet(bytes);
+    }
+
+    /** Size of the entries that were applied since the start, also of the replayed ones. */
+    long appliedBytes() {
+        return appliedBytes.get();
     }
 
     long appliedIndex() {

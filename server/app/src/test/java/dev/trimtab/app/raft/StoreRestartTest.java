@@ -161,6 +161,40 @@ class StoreRestartTest {
         }
     }
 
+    @Test
+    void orderlyStopLeavesNoLogToReplay() throws IOException {
+        var bounds = new RaftSettings.Bounds(64 * 1024, 256 * 1024, 64 * 1024, 8);
+        int each = 60;
+        for (int first = 0; first < 2 * each; first += each) {
+            try (var store = open(bounds)) {
+                assertThat(store.lastIndex()).isEqualTo(first);
+                for (int i = first; i < first + each; i++) {
+                    commit(store, i);
+                }
+            }
+            assertThat(segments()).isEqualTo(1);
+        }
+
+        try (var store = open(bounds)) {
+            assertThat(store.read(1, each)).hasSize(each);
+            assertThat(store.commit(List.of(proposal(LEAF_1, 2 * each, "next"))))
+                    .containsExactly(new CommitOutcome.Committed(2 * each + 1));
+        }
+    }
+
+    @Test
+    void logWithTheLargerEntriesOfEarlierVersionsIsReadWhole() {
+        try (var store = open(RaftSettings.Bounds.DEFAULT.withEntryBytesMax(1024 * 1024))) {
+            store.commit(List.of(proposal(LEAF_1, 0, new byte[900_000])));
+            commit(store, 1);
+        }
+
+        try (var store = open()) {
+            assertThat(store.lastIndex()).isEqualTo(2);
+            assertThat(store.read(1, 1).getFirst().payload()).hasSize(900_000);
+        }
+    }
+
     private long segments() throws IOException {
         try (var files = Files.list(folder.resolve("raft"))) {
             return files.filter(file -> file.toString().endsWith(".log")).count();
