@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
 
 /**
  * How fast many writers are, and what a long history costs: the start, the heap, and the writers while snapshots and checkpoints are taken and old transactions deleted.
@@ -154,8 +155,12 @@ final class StoreBench {
         try (var engine = new Engine(Workload.FLAT, folder)) {
             engine.fill(0, ENTRIES);
         }
-        start(); // does not count: the code is cold
-        return start();
+        return bestStart();
+    }
+
+    /** The best of a few, because the code is cold at first. */
+    private double bestStart() {
+        return DoubleStream.generate(this::start).limit(ROUNDS).min().orElseThrow();
     }
 
     private double start() {

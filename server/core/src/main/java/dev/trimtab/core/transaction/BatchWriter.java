@@ -112,10 +112,10 @@ final class BatchWriter {
 
     /**
      * Whether to build and to write at the same time. The same writers make two batches of half the size then, and each takes as long to be
-     * written as one of all: that pays only where building takes longer.
+     * written as one of all: that pays only where building all takes longer.
      */
     private boolean isWorthwhile() {
-        return writing < (isInBackground ? building : building / 2);
+        return writing < (isInBackground ? 2 * building : building);
     }
 
     private CompletableFuture<List<CommitOutcome>> commit(List<Built> batch, Executor executor) {
@@ -145,7 +145,7 @@ final class BatchWriter {
         Set<UUID> dropped = new HashSet<>();
         List<Built> wanted = new ArrayList<>();
         for (Built built : stacked) {
-            boolean orphan = built.candidate().buildsOnOneOf(dropped);
+            boolean orphan = !dropped.isEmpty() && built.candidate().buildsOnOneOf(dropped);
             if (orphan) {
                 built.pending().result().completeExceptionally(new OvertakenException());
             }

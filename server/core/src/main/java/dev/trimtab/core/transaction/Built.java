@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
 record Built(Candidate candidate, Transaction transaction, byte[] payload) implements Finished {
     /** What fits beside others into one entry of the log. */
-    static final int SMALL_BYTES_MAX = 256 << 10;
+    static final int SMALL_BYTES_MAX = 96 << 10;
 
     static Built of(Candidate candidate, Instant now) {
         Pending pending = candidate.pending();

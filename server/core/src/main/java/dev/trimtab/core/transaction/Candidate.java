@@ -28,23 +28,31 @@ record Candidate(UUID id, Pending pending, Map<TargetId, Part> parts, Map<Target
     /**
      * One target's share.
      *
-     * @param base what it builds on
+     * @param ground what it builds on
      * @param indexes what validation knows about the tree that it leads to
      * @param edits what it changes; empty when nothing
      * @param migrated whether the tree has another model than the target's present one
      * @param octets what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
      */
     record Part(
-            WorkingTree tree,
-            Base base,
+            WorkingTree.Ground ground,
             DataTreeModification modification,
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes,
             List<Edit> edits,
             Optional<Migrated> migrated,
             long octets) {
+        WorkingTree tree() {
+            return ground.tree();
+        }
+
+        Base base() {
+            return ground.base();
+        }
+
         TargetChange change() {
-            return new TargetChange(tree.served().model().id(), base.revision().next(), edits, migrated);
+            return new TargetChange(
+                    tree().served().model().id(), base().revision().next(), edits, migrated);
         }
 
         boolean isIdle() {
@@ -89,7 +97,7 @@ record Candidate(UUID id, Pending pending, Map<TargetId, Part> parts, Map<Target
 
     /** Puts its trees on top, so that the next candidates build on them. */
     void stack() {
-        parts.values().forEach(part -> part.tree().stack(id, part.modification(), part.tip(), part.indexes()));
+        parts.values().forEach(part -> part.tree().stack(id, part));
     }
 
     /** Whether it was built on what one of {@code proposals} would have made. */

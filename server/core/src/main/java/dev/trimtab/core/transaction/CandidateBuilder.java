@@ -237,8 +237,7 @@ final class CandidateBuilder {
             ConstraintIndexes indexes) {
         WorkingTree tree = ground.tree();
         return new Candidate.Part(
-                tree,
-                ground.base(),
+                ground,
                 modification,
                 tip,
                 indexes,

@@ -237,7 +237,7 @@ final class LogFollower {
         try {
             DataTreeCandidateTip tip = ground.prepare(modification);
             TargetSnapshot snapshot =
-                    tree.commit(proposal, tip, tree.follow(tip), transaction.index(), transaction.time());
+                    tree.commit(proposal, ground, tip, tree.follow(tip), transaction.index(), transaction.time());
             publisher.show(tree, snapshot, change.edits(), TreeFootprint.octets(tip));
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             throw new IllegalStateException(
@@ -249,7 +249,13 @@ final class LogFollower {
         candidate.models().publish();
         candidate.parts().forEach((target, part) -> {
             TargetSnapshot snapshot = part.tree()
-                    .commit(candidate.id(), part.tip(), part.indexes(), transaction.index(), transaction.time());
+                    .commit(
+                            candidate.id(),
+                            part.ground(),
+                            part.tip(),
+                            part.indexes(),
+                            transaction.index(),
+                            transaction.time());
             publisher.show(part.tree(), snapshot, part.edits(), part.octets());
         });
         publisher.followCatalog(transaction);

@@ -77,9 +77,8 @@ final class Round implements Runnable {
     private boolean isToBeCommittedBefore(Pending next) {
         return octets > STACKED_OCTETS_MAX
                 || bytes > Built.SMALL_BYTES_MAX
-                || built.stream()
-                        .anyMatch(one ->
-                                one.candidate().isOfSystem() || one.pending().repeats(next));
+                || (!built.isEmpty() && built.getLast().candidate().isOfSystem())
+                || built.stream().anyMatch(one -> one.pending().repeats(next));
     }
 
     /** Puts a candidate on top; false if nobody waits for it any more, or should wait until it is written. */

@@ -21,11 +21,16 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
  * One target's tree in the hands of the committer: the committed state, and candidates stacked on it that wait for their commit.
  *
  * <p>One thread may commit while another one stacks; any thread may ask for the {@link #ground} and build on it.
+ *
+ * <p>The library's tree keeps a version for each node that ever changed, which takes more memory than the node. So the configuration moves
+ * to a new one now and then. A candidate is committed to the one that it was built on.
  */
 final class WorkingTree {
+    /** How many changes one tree of the library takes. */
+    static final int CHANGES_MAX = 256;
+
     private final TargetId target;
     private final ServedModel served;
-    private final DataTree tree;
     private volatile Ground committed;
     private volatile Ground top;
 
@@ -33,8 +38,7 @@ final class WorkingTree {
     WorkingTree(TargetId target, ServedModel served, Base base) {
         this.target = target;
         this.served = served;
-        this.tree = served.model().newTree();
-        this.committed = committed(base, ConstraintIndexes.UNKNOWN);
+        this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN);
         this.top = committed;
     }
 
@@ -42,13 +46,13 @@ final class WorkingTree {
     private WorkingTree(WorkingTree other) {
         this.target = other.target;
         this.served = other.served;
-        this.tree = other.tree;
         this.committed = other.committed;
         this.top = committed;
     }
 
     /** What a candidate is built on: the tree with everything that was stacked when it was asked for. Immutable. */
     final class Ground {
+        private final DataTree data;
         private final Base base;
         private final DataTreeTip tip;
         private final DataTreeSnapshot snapshot;
@@ -56,11 +60,13 @@ final class WorkingTree {
         private volatile ConstraintIndexes indexes;
 
         private Ground(
+                DataTree data,
                 Base base,
                 DataTreeTip tip,
                 DataTreeSnapshot snapshot,
                 @Nullable NormalizedNode root,
                 ConstraintIndexes indexes) {
+            this.data = data;
             this.base = base;
             this.tip = tip;
             this.snapshot = snapshot;
@@ -124,20 +130,26 @@ final class WorkingTree {
     }
 
     /** Puts the candidate of {@code proposal} on top; the next modification builds on it. */
-    synchronized void stack(
-            UUID proposal, DataTreeModification modification, DataTreeCandidateTip candidate, ConstraintIndexes after) {
-        NormalizedNode root = candidate.getRootNode().dataAfter();
-        top = new Ground(next(top.base, proposal), candidate, modification, root, after);
+    synchronized void stack(UUID proposal, Candidate.Part part) {
+        Base next = next(top.base, proposal);
+        NormalizedNode root = part.tip().getRootNode().dataAfter();
+        top = root != null && beginsNewTree(next)
+                ? ground(served.model().newTree(root), next, part.indexes())
+                : new Ground(part.ground().data, next, part.tip(), part.modification(), root, part.indexes());
+    }
+
+    private static boolean beginsNewTree(Base base) {
+        return base.revision().value() % CHANGES_MAX == 0;
     }
 
     /** The tree as it is now. Its own tip would move on with the next commit; that of an idle change stays. */
-    private Ground committed(Base base, ConstraintIndexes indexes) {
+    private Ground ground(DataTree tree, Base base, ConstraintIndexes indexes) {
         DataTreeSnapshot snapshot = tree.takeSnapshot();
         DataTreeModification idle = snapshot.newModification();
         idle.ready();
         try {
             NormalizedNode root = snapshot.readNode(YangInstanceIdentifier.of()).orElse(null);
-            return new Ground(base, tree.prepare(idle), snapshot, root, indexes);
+            return new Ground(tree, base, tree.prepare(idle), snapshot, root, indexes);
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("a change of nothing does not fit target " + target, e);
         }
@@ -155,11 +167,22 @@ final class WorkingTree {
 
     /** Commits a candidate that was built on the committed state; what is stacked above it stays. */
     synchronized TargetSnapshot commit(
-            UUID proposal, DataTreeCandidateTip candidate, ConstraintIndexes after, long transaction, Instant time) {
+            UUID proposal,
+            Ground builtOn,
+            DataTreeCandidateTip candidate,
+            ConstraintIndexes after,
+            long transaction,
+            Instant time) {
         Base next = next(committed.base, proposal);
         boolean isTop = top == committed || top.base.equals(next);
-        tree.commit(candidate);
-        committed = committed(next, after);
+        if (!builtOn.base.equals(committed.base)) {
+            throw new IllegalStateException(
+                    "a change of target " + target + " was built on " + builtOn.base + ", not on " + committed.base);
+        }
+        builtOn.data.commit(candidate);
+        NormalizedNode root = candidate.getRootNode().dataAfter();
+        committed =
+                ground(root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data, next, after);
         if (isTop) {
             top = committed;
         }

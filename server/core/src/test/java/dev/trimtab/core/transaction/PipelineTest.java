@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,23 @@ class PipelineTest {
         Pending order = commitWhileThePenIsWritten(ORDER_PEN);
 
         assertThat(order.result().resultNow().index()).isEqualTo(3);
+    }
+
+    @Test
+    void nothingIsLostWhereTheConfigurationMovesToANewTreeWithinABatch() {
+        isNextBuilt.countDown();
+        List<Pending> items = IntStream.range(0, 3 * WorkingTree.CHANGES_MAX)
+                .mapToObj(i -> pending(update(SHOP, "/item[name=i" + i + "]/price", "1")))
+                .toList();
+        List<Pending> orders = IntStream.range(0, items.size())
+                .mapToObj(i -> pending(update(SHOP, "/order[id=1]/item", "\"i" + i + "\"")))
+                .toList();
+
+        committer.commit(items, () -> true);
+        committer.commit(orders, () -> false);
+
+        assertThat(orders).allSatisfy(order -> assertThat(order.result()).isCompleted());
+        assertThat(memory.lastIndex()).isEqualTo(1L + items.size() + orders.size());
     }
 
     @Test

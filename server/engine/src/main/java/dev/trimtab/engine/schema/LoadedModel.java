@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeConfiguration;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeFactory;
 import org.opendaylight.yangtools.yang.data.tree.api.TreeType;
+import org.opendaylight.yangtools.yang.data.tree.impl.InMemoryDataTree;
+import org.opendaylight.yangtools.yang.data.tree.impl.node.TreeNode;
+import org.opendaylight.yangtools.yang.data.tree.impl.node.Version;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 
 /**
@@ -96,20 +100,29 @@ public final class LoadedModel {
      * violation where yangtools stops at the first, and whose indexes make an edit cost the same in a long list.
      */
     public DataTree newTree() {
-        return newTree(TreeType.CONFIGURATION);
+        return TREES.create(configuration(TreeType.CONFIGURATION), treeSchema);
+    }
+
+    /**
+     * A tree for configuration that begins with the root of another one, whatever its size, and knows nothing of how it came about.
+     *
+     * <p>The library's factory would check every node again.
+     */
+    public DataTree newTree(NormalizedNode checkedRoot) {
+        TreeNode first = TreeNode.of(checkedRoot, Version.initial(false));
+        return new InMemoryDataTree(first, configuration(TreeType.CONFIGURATION), treeSchema);
     }
 
     /** An empty tree that holds state too. */
     public DataTree newOperationalTree() {
-        return newTree(TreeType.OPERATIONAL);
+        return TREES.create(configuration(TreeType.OPERATIONAL), treeSchema);
     }
 
-    private DataTree newTree(TreeType type) {
-        var configuration = DataTreeConfiguration.builder(type)
+    private static DataTreeConfiguration configuration(TreeType type) {
+        return DataTreeConfiguration.builder(type)
                 .setMandatoryNodesValidation(false)
                 .setUniqueIndexes(false)
                 .build();
-        return TREES.create(configuration, treeSchema);
     }
 
     @Override
