@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # Builds gnmic, the gNMI command line, into the file named as the first argument: about 2 minutes, some 15 s with Go's caches warm.
 #
-# Plain `go install` does not work, for three reasons:
+# Plain `go install` does not work, for two reasons:
 #  - gnmic's go.mod has replace lines, which `go install` refuses: so a module of our own requires it;
-#  - one of its indirect modules, inet.af/netaddr, is not to be had: so a stub with the few names used stands in. gnmic never calls it;
-#  - its collector calls SubscribeClientStates, a method of a sub-module that was never released: so the vendored copy answers an empty
-#    map there. get, set, subscribe, diff and path do not use it.
+#  - one of its indirect modules, inet.af/netaddr, is not to be had: so a stub with the few names used stands in. gnmic never calls it.
+# The parts that no test uses are left out.
 set -euo pipefail
 
 version=${GNMIC_VERSION:-0.45.0}
