@@ -42,9 +42,15 @@ final class WorkflowWait {
     }
 
     int exitCode(JsonNode instance) {
-        if (seconds == 0 || instance.path("status").asText().equals("completed")) {
-            return ExitCode.OK;
-        }
-        return instance.path("status").asText().equals("running") ? ExitCode.NO_VERDICT : ExitCode.REFUSED;
+        return seconds == 0 ? ExitCode.OK : verdict(instance);
+    }
+
+    /** The exit code for where an instance, or a dry run, has got to. */
+    static int verdict(JsonNode run) {
+        return switch (run.path("status").asText()) {
+            case "completed" -> ExitCode.OK;
+            case "running" -> ExitCode.NO_VERDICT;
+            default -> ExitCode.REFUSED;
+        };
     }
 }

@@ -37,7 +37,9 @@ final class WorkflowsStartCommand implements Callable<Integer> {
             description = "reads the input as JSON or YAML from a file, or from standard input when it is -")
     private @Nullable Path file;
 
-    @Option(names = "--dry-run", description = "only shows the transactions that it would make")
+    @Option(
+            names = "--dry-run",
+            description = "only shows the transactions that it would make; ends with 0 only if it would be completed")
     private boolean dryRun;
 
     @Mixin
@@ -61,7 +63,7 @@ final class WorkflowsStartCommand implements Callable<Integer> {
             if (dryRun) {
                 JsonNode plan = api.send(request.query("dry-run", "true")).body();
                 output.print(plan, () -> plan(plan));
-                return ExitCode.OK;
+                return WorkflowWait.verdict(plan);
             }
             JsonNode instance = wait.until(api.send(request).body(), api);
             output.print(instance, () -> WorkflowsShowCommand.details(instance));

@@ -210,6 +210,17 @@ class CommandsTest {
     }
 
     @Test
+    void aDryRunOfAWorkflowSucceedsOnlyIfItWouldBeCompleted() {
+        String request = "POST /api/v1/workflows/count/instances?dry-run=true";
+        server.answerFirst(request, 200, "{\"status\": \"failed\", \"error\": {\"detail\": \"no site\"}}");
+        server.answer(request, 200, "{\"status\": \"completed\"}");
+        String[] words = {"workflows", "start", "count", "--dry-run"};
+
+        assertThat(place.run(words)).isEqualTo(new CommandRun(1, "it would be failed: no site\n", ""));
+        assertThat(place.run(words)).isEqualTo(new CommandRun(0, "it would be completed\n", ""));
+    }
+
+    @Test
     void failedInstancesAreCancelledUntilNoneIsLeft() {
         String request = "POST /api/v1/workflows/count/cancel-failed";
         server.answerFirst(request, 200, "{\"cancelled\": 1000, \"left\": 2}");
