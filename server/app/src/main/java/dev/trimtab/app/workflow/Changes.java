@@ -44,7 +44,7 @@ final class Changes {
 
     Changes(Targets targets, PastService past, Rights rights) {
         this.targets = targets;
-        this.backlog = new Backlog(past);
+        this.backlog = new Backlog(targets, past);
         this.rights = rights;
     }
 
@@ -81,7 +81,9 @@ final class Changes {
         }
     }
 
+    /** @param transaction with nothing hidden; events take their values from the configurations, where secrets are masked */
     Events of(Transaction transaction) {
+        backlog.follow(transaction);
         return new Events(transaction);
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Tells one principal how instances stand: at first all that have not ended, then those that stand otherwise, about once a second. Of an
@@ -17,7 +18,7 @@ public final class InstanceNews {
 
     private final Instances instances;
     private final LongSupplier changes;
-    private final Predicate<Instance> isVisible;
+    private final Supplier<Predicate<Instance>> visible;
     /** Those that have not ended, as far as the principal knows. */
     private final Set<String> told = new HashSet<>();
 
@@ -34,10 +35,10 @@ public final class InstanceNews {
     }
 
     /** @param changes grows with each change of an instance */
-    InstanceNews(Instances instances, LongSupplier changes, Predicate<Instance> isVisible) {
+    InstanceNews(Instances instances, LongSupplier changes, Supplier<Predicate<Instance>> visible) {
         this.instances = instances;
         this.changes = changes;
-        this.isVisible = isVisible;
+        this.visible = visible;
     }
 
     /** What is new since the last call; does not wait. */
@@ -54,6 +55,7 @@ public final class InstanceNews {
     }
 
     private void look(List<News> news) {
+        Predicate<Instance> isVisible = visible.get();
         boolean isFirst = newest < 0;
         Set<String> gone = new HashSet<>(told);
         long last = newest;

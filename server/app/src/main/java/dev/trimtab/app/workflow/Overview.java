@@ -56,19 +56,21 @@ final class Overview {
     }
 
     private void show(List<Instances.Kept> all, Instant now) {
-        Map<Path, int[]> counts = new HashMap<>();
-        definitions.all().forEach(workflow -> counts.put(workflow.instances(), new int[2]));
+        Map<Workflow.Id, int[]> counts = new HashMap<>();
         for (Instances.Kept kept : all) {
             Instance instance = kept.instance();
-            int[] count = counts.get(
-                    Workflow.entry(instance.workflow(), instance.version()).child("instances"));
-            if (count != null && instance.ended() == null) {
+            if (instance.ended() == null) {
+                int[] count = counts.computeIfAbsent(Workflow.Id.of(instance), _ -> new int[2]);
                 count[instance.state().status() == State.Status.FAILED ? 1 : 0]++;
             }
         }
         Map<Path, String> present = new HashMap<>();
-        counts.forEach((path, count) -> present.put(
-                path, "{\"trimtab-system:running\": " + count[0] + ", \"trimtab-system:failed\": " + count[1] + "}"));
+        for (Workflow workflow : definitions.all()) {
+            int[] count = counts.getOrDefault(workflow.id(), new int[2]);
+            present.put(
+                    workflow.instances(),
+                    "{\"trimtab-system:running\": " + count[0] + ", \"trimtab-system:failed\": " + count[1] + "}");
+        }
         if (!present.equals(shown)) {
             List<Edit> edits = new ArrayList<>();
             shown.keySet().stream()

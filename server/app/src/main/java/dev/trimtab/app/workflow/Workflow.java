@@ -18,6 +18,17 @@ import java.util.Set;
 public record Workflow(Definition definition, boolean enabled, Set<String> groups, JsonNode settings) {
     static final Path LIST = Path.parse("/system/workflows/workflow");
 
+    /** Names one version of a workflow. */
+    record Id(String name, String version) {
+        static Id of(Instance instance) {
+            return new Id(instance.workflow(), instance.version());
+        }
+    }
+
+    Id id() {
+        return new Id(name(), version());
+    }
+
     public String name() {
         return definition.name();
     }
@@ -33,10 +44,8 @@ public record Workflow(Definition definition, boolean enabled, Set<String> group
 
     /** What it takes to see and to steer its instances: the right to read, or to write, this node of {@code system}. */
     Path instances() {
-        return entry(name(), version()).child("instances");
-    }
-
-    static Path entry(String name, String version) {
-        return LIST.parent().child(new PathElement("workflow", Map.of("name", name, "version", version)));
+        return LIST.parent()
+                .child(new PathElement("workflow", Map.of("name", name(), "version", version())))
+                .child("instances");
     }
 }

@@ -24,7 +24,9 @@ import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.State;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -70,10 +72,9 @@ public final class Workflows implements AutoCloseable {
         this.follower = follower(models);
     }
 
-    /** The server itself sees everything but secrets; what a workflow is told of it is up to its groups. */
+    /** The server itself sees everything; what a workflow is told of it is up to its groups, and never a secret. */
     private Follower follower(Models models) {
-        Authorizer everything =
-                (_, action, _) -> action == Action.REVEAL ? PolicyDecision.NOTHING : PolicyDecision.EVERYTHING;
+        Authorizer everything = (_, _, _) -> PolicyDecision.EVERYTHING;
         var past = new PastService(parts.store(), models, new ReadService(parts.targets(), everything));
         var server = new Principal("server", Set.of(), "server");
         return new Follower(
@@ -121,25 +122,31 @@ public final class Workflows implements AutoCloseable {
         return instances.all().stream()
                 .map(Instances.Kept::instance)
                 .filter(wanted)
-                .filter(instance -> maySee(principal, instance))
+                .filter(visibleTo(principal))
                 .sorted(Comparator.comparing(Instance::started).reversed())
                 .toList();
     }
 
     /** Follows what becomes of the instances that {@code principal} may see. */
     public InstanceNews news(Principal principal) {
-        return new InstanceNews(instances, runner::turns, instance -> maySee(principal, instance));
+        return new InstanceNews(instances, runner::turns, () -> visibleTo(principal));
     }
 
-    private boolean maySee(Principal principal, Instance instance) {
-        return definitions
-                        .find(instance.workflow(), instance.version())
-                        .filter(workflow -> may(principal, Action.READ, workflow))
-                        .filter(workflow -> rights.include(principal, workflow.groups()))
-                        .isPresent()
+    /** For one answer, by one thread: the policy is asked once for each workflow, not for each instance. */
+    private Predicate<Instance> visibleTo(Principal principal) {
+        Map<Workflow.Id, Boolean> decided = new HashMap<>();
+        return instance -> decided.computeIfAbsent(Workflow.Id.of(instance), id -> maySeeInstances(principal, id))
                 || approval(instance)
                         .filter(one -> principal.groups().contains(one.group()))
                         .isPresent();
+    }
+
+    private boolean maySeeInstances(Principal principal, Workflow.Id id) {
+        return definitions
+                .find(id.name(), id.version())
+                .filter(workflow -> may(principal, Action.READ, workflow))
+                .filter(workflow -> rights.include(principal, workflow.groups()))
+                .isPresent();
     }
 
     private static Optional<Effect.Approval> approval(Instance instance) {
@@ -162,7 +169,7 @@ public final class Workflows implements AutoCloseable {
         return instances
                 .find(id)
                 .map(Instances.Kept::instance)
-                .filter(instance -> maySee(principal, instance))
+                .filter(visibleTo(principal))
                 .orElseThrow(() -> notFound(id));
     }
 

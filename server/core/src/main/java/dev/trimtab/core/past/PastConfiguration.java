@@ -46,6 +46,11 @@ record PastConfiguration(ServedModel served, DataTreeSnapshot tree) {
                 : new PastConfiguration(model, model.model().newTree().takeSnapshot());
     }
 
+    /** The configuration after a change in the same model. */
+    PastConfiguration with(TargetChange change) {
+        return new PastConfiguration(served, TreeEdits.applied(tree, served.model(), change.edits()));
+    }
+
     private PastConfiguration without(TargetChange change) {
         return new PastConfiguration(
                 served, TreeEdits.applied(tree, served.model(), TreeEdits.reverse(change.edits())));

@@ -178,6 +178,22 @@ public final class PastService {
                 : new VisibleTarget(TargetView.of(at(known.view().snapshot(), revision)), known.visibility());
     }
 
+    /**
+     * Goes one change forwards from a configuration that is known, without reading the log.
+     *
+     * @param next the transaction that made the target's next revision, with nothing hidden
+     * @return empty if the target has another model after it
+     */
+    public Optional<VisibleTarget> after(VisibleTarget known, Transaction next) {
+        TargetSnapshot before = known.view().snapshot();
+        TargetChange change = change(next, before.target());
+        return models.find(change.model())
+                .filter(served -> change.migrated().isEmpty() && served.model().equals(before.model()))
+                .map(served -> new PastConfiguration(served, before.intended()).with(change))
+                .map(after -> snapshot(before.target(), change.revision(), after, next.index(), next.time()))
+                .map(after -> new VisibleTarget(TargetView.of(after), known.visibility()));
+    }
+
     private TargetSnapshot at(TargetSnapshot present, Revision revision) {
         TargetId target = present.target();
         if (revision.compareTo(present.revision()) > 0) {

@@ -11,9 +11,11 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.transaction.Backwards;
 import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.core.transaction.Transaction;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
@@ -27,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +105,24 @@ class PastServiceTest {
                     .as("revision %d", revision)
                     .isEqualTo(configurations.get(revision));
         }
+    }
+
+    @Test
+    void eachRevisionLeadsToTheNextUnlessTheModelChanges() {
+        List<Transaction> newestFirst = new ArrayList<>();
+        Backwards.of(server.store(), TARGET, Long.MAX_VALUE).forEachRemaining(newestFirst::add);
+        List<Integer> ofOtherModel = new ArrayList<>();
+        VisibleTarget known = past.read(ADMIN, TARGET, new Revision(0));
+        for (int revision = 1; revision < configurations.size(); revision++) {
+            VisibleTarget read = past.read(ADMIN, TARGET, new Revision(revision));
+            Optional<VisibleTarget> next = past.after(known, newestFirst.removeLast());
+            if (next.isEmpty()) {
+                ofOtherModel.add(revision);
+            }
+            known = next.orElse(read);
+            assertThat(json(known)).as("revision %d", revision).isEqualTo(configurations.get(revision));
+        }
+        assertThat(ofOtherModel).containsExactly(5, 9);
     }
 
     @Test
