@@ -40,6 +40,13 @@ public record State(
         steps = List.copyOf(steps);
     }
 
+    /** The same with only the steps that were made since an earlier state. */
+    public State withoutStepsOf(State earlier) {
+        int shared = earlier.steps.isEmpty() ? 0 : steps.indexOf(earlier.steps.getLast()) + 1;
+        List<Step> added = steps.subList(shared, steps.size());
+        return new State(status, input, frames, data, context, pending, undos, undoing, added, count, problem);
+    }
+
     /** How an instance is. */
     public enum Status {
         RUNNING,

@@ -9,6 +9,7 @@ import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.StateFormat;
 import dev.trimtab.workflow.Timetable;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +62,20 @@ final class Instances {
     /** An instance in its record. */
     record Kept(StoredRecord record, Instance instance) {}
 
+    /** An instance as its record would hold it. */
+    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
+    record Encoded(Instance instance, byte[] value) {
+        boolean isIn(StoredRecord record) {
+            return Arrays.equals(value, record.value());
+        }
+    }
+
+    /** An instance that was just written; it is decoded only if its record holds something else. */
+    Optional<Kept> find(Encoded written) {
+        return store.find(INSTANCES + written.instance().id())
+                .map(record -> written.isIn(record) ? remember(record, written.instance()) : kept(record));
+    }
+
     Optional<Kept> find(String id) {
         return store.find(INSTANCES + id).map(this::kept);
     }
@@ -79,13 +95,17 @@ final class Instances {
             return known;
         }
         try {
-            var kept = new Kept(record, mapper.readValue(record.value(), Instance.class));
-            count(kept, 1);
-            count(read.put(record.key(), kept), -1);
-            return kept;
+            return remember(record, mapper.readValue(record.value(), Instance.class));
         } catch (IOException e) {
             throw new UncheckedIOException("workflow instance " + record.key() + " cannot be read", e);
         }
+    }
+
+    private Kept remember(StoredRecord record, Instance instance) {
+        var kept = new Kept(record, instance);
+        count(kept, 1);
+        count(read.put(record.key(), kept), -1);
+        return kept;
     }
 
     private void count(@Nullable Kept kept, int times) {
@@ -99,17 +119,30 @@ final class Instances {
                 && open.values().stream().mapToLong(Long::longValue).sum() + more <= ALL_OPEN_BYTES_MAX;
     }
 
-    private byte[] encode(Instance instance) {
+    Encoded encode(Instance instance) {
         try {
-            return mapper.writeValueAsBytes(instance);
+            return new Encoded(instance, mapper.writeValueAsBytes(instance));
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException("a workflow instance cannot be written", e);
         }
     }
 
     /** Why a later state of an instance is too large to be kept; empty if it is not. */
-    Optional<String> excess(Kept before, Instance next) {
-        int bytes = encode(next).length;
+    Optional<String> excess(Kept before, Encoded next) {
+        return excess(before, next.instance(), next.value().length);
+    }
+
+    /**
+     * The same for the state that follows {@code last}. Most of both are the same steps, which are encoded again only if room is short.
+     */
+    Optional<String> excess(Kept before, Encoded last, Instance next) {
+        State news = next.state().withoutStepsOf(last.instance().state());
+        int bytesMax =
+                last.value().length + encode(next.with(news, Instant.MAX)).value().length;
+        return excess(before, next, bytesMax).flatMap(_ -> excess(before, encode(next)));
+    }
+
+    private Optional<String> excess(Kept before, Instance next, int bytes) {
         if (bytes > BYTES_MAX) {
             return Optional.of("the instance would have more than " + BYTES_MAX + " bytes");
         }
@@ -125,7 +158,7 @@ final class Instances {
      * @throws dev.trimtab.engine.failure.FailureException with {@code FailedPrecondition} if too many have not ended
      */
     List<RecordChange> creation(Instance instance) {
-        byte[] value = encode(instance);
+        byte[] value = encode(instance).value();
         if (instance.ended() == null && !hasRoom(instance.workflow(), value.length)) {
             throw new Failure.FailedPrecondition(
                             "there is no room for another instance of " + instance.workflow() + ": " + FULL)
@@ -205,10 +238,10 @@ final class Instances {
     }
 
     /** What puts a later state in the place of an instance; the end of one frees its key. */
-    List<RecordChange> replacement(Kept before, Instance next) {
+    List<RecordChange> replacement(Kept before, Encoded next) {
         List<RecordChange> changes = new ArrayList<>();
-        changes.add(RecordChange.replace(before.record(), encode(next)));
-        if (next.ended() != null) {
+        changes.add(RecordChange.replace(before.record(), next.value()));
+        if (next.instance().ended() != null) {
             freed(before.instance()).ifPresent(changes::add);
         }
         return changes;

@@ -132,7 +132,8 @@ final class Turn {
                 if (engine.accepts(state, i, event)) {
                     JsonNode answer = JsonNodeFactory.instance.arrayNode().add(event);
                     state = engine.answer(state, Engine.Answer.of(answer), now());
-                    Instance next = kept.instance().with(state, now()).heard(transaction);
+                    Instances.Encoded next =
+                            instances.encode(kept.instance().with(state, now()).heard(transaction));
                     instances.excess(kept, next).ifPresent(reason -> {
                         throw new Failure.Malformed(Path.ROOT, reason).asException();
                     });
@@ -153,18 +154,23 @@ final class Turn {
         if (state.pending() != null && state.pending().effect() instanceof Effect.News) {
             next = next.heard(Math.max(before.heard(), known));
         }
-        Optional<String> excess = instances.excess(kept, next);
+        Instances.Encoded encoded = instances.encode(next);
+        Optional<String> excess = instances.excess(kept, encoded);
         if (excess.isPresent()) {
             Problem problem = Problem.standard("runtime", 507, excess.get());
-            next = before.with(refuse(before.state(), problem), now());
-            state = next.state();
+            state = refuse(before.state(), problem);
+            encoded = encode(state);
         }
-        boolean isSaved = instances.commit(instances.replacement(kept, next));
+        boolean isSaved = instances.commit(instances.replacement(kept, encoded));
         kept = instances.find(before.id()).orElse(kept);
         if (!isSaved) {
             state = kept.instance().state();
         }
         return isSaved;
+    }
+
+    private Instances.Encoded encode(State next) {
+        return instances.encode(kept.instance().with(next, now()));
     }
 
     /** Fails the next step. A change that is committed has not failed: it is not made again, and it can be undone. */
@@ -241,18 +247,19 @@ final class Turn {
         if (pending.made()) {
             return answer(state, earlier(pending));
         }
-        requireRoom(answer(state, Long.MAX_VALUE));
-        Instance made = kept.instance().with(Engine.made(state), now());
+        Instances.Encoded made = encode(Engine.made(state));
+        requireRoom(made, answer(state, Long.MAX_VALUE));
         try {
             CommitResult result = parts.transactions().commit(command(pending, change, made));
-            kept = instances.find(made.id()).orElseThrow();
-            State present = kept.instance().state();
+            kept = instances.find(made).orElseThrow();
             // If the transaction was made by an earlier attempt, the instance may be further already.
-            return present.equals(made.state()) ? answer(state, result.index()) : present;
+            return made.isIn(kept.record())
+                    ? answer(state, result.index())
+                    : kept.instance().state();
         } catch (FailureException e) {
             // If the record has moved on, an earlier attempt whose answer was lost, or another server, has made the
             // step.
-            Instances.Kept present = instances.find(made.id()).orElseThrow(() -> e);
+            Instances.Kept present = instances.find(made).orElseThrow(() -> e);
             if (present.record().version() != kept.record().version()) {
                 kept = present;
                 return kept.instance().state();
@@ -265,14 +272,14 @@ final class Turn {
     }
 
     /** No change is made that the instance could not remember afterwards. */
-    private void requireRoom(State after) throws ProblemException {
-        Optional<String> excess = instances.excess(kept, kept.instance().with(after, now()));
+    private void requireRoom(Instances.Encoded made, State after) throws ProblemException {
+        Optional<String> excess = instances.excess(kept, made, kept.instance().with(after, now()));
         if (excess.isPresent()) {
             throw new ProblemException(Problem.standard("runtime", 507, excess.get()));
         }
     }
 
-    private Command command(State.Pending pending, Effect.Change change, Instance made) {
+    private Command command(State.Pending pending, Effect.Change change, Instances.Encoded made) {
         Principal principal = workflow.principal();
         String comment = comment(change.comment());
         Command wanted = change.undone() == 0
@@ -431,7 +438,7 @@ final class Turn {
                     child.await() ? kept.instance().id() : null);
             List<RecordChange> changes = new ArrayList<>(instances.creation(begun));
             state = Engine.made(state);
-            changes.addAll(instances.replacement(kept, kept.instance().with(state, now())));
+            changes.addAll(instances.replacement(kept, encode(state)));
             if (!runner.begin(id, changes)) {
                 Instances.Kept present = instances.find(kept.instance().id()).orElse(kept);
                 if (present.record().version() != kept.record().version()) { // an earlier attempt was answered late

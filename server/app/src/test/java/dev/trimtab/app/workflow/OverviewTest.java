@@ -2,6 +2,7 @@ package dev.trimtab.app.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -63,6 +64,32 @@ final class OverviewTest {
             new Overview(server.targets, new Definitions(server.targets), instances).look(NOON, () -> {});
 
             assertThat(instances.all()).extracting(kept -> kept.instance().id()).containsExactly("i29");
+        }
+    }
+
+    @Test
+    void aChangeIsMadeOnlyIfTheInstanceCanBeKeptAfterIt() {
+        String definition = """
+            do:
+              - fits:
+                  call: trimtab.set
+                  with: {operations: [{target: acme, update: '/traffic-class[traffic-class-id=a]', value: {qci: 1}}]}
+                  output: {as: $input}
+              - grows:
+                  call: trimtab.set
+                  with: {operations: [{target: acme, update: '/traffic-class[traffic-class-id=a]', value: {qci: 2}}]}
+                  output: {as: '[range(5) | $input]'}
+            """;
+        try (var server = new Configured();
+                Workflows workflows = server.engine(server.store)) {
+            server.define("grow", definition);
+            var input = TextNode.valueOf("x".repeat(Instances.BYTES_MAX / 4));
+            String id = workflows.start(Configured.ANN, "grow", null, input).id();
+
+            await().until(() -> workflows.require(Configured.ANN, id).state().status() == State.Status.FAILED);
+
+            assertThat(server.get("/traffic-class[traffic-class-id=a]/qci").asInt())
+                    .isEqualTo(1);
         }
     }
 
