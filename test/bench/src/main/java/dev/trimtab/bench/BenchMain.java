@@ -71,7 +71,7 @@ public final class BenchMain {
             new PolicyBench(folder).run().forEach(show);
         }
         if (isAsked(names, "workflow.")) {
-            new WorkflowBench(folder).run().forEach(show);
+            new WorkflowBench(folder).run(show);
         }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
@@ -107,16 +107,20 @@ public final class BenchMain {
         Sample times = row.times();
         System.out.printf(
                 Locale.ROOT,
-                "%-26s %-32s %10.0f %-8s %11s %11s  %-18s %7.2f  %s%n",
+                "%-26s %-32s %10s %-8s %11s %11s  %-18s %7.2f  %s%n",
                 row.name(),
                 row.workload(),
-                row.value(),
+                figure(row.value()),
                 row.unit(),
                 times == null ? "" : millis(times.p50()),
                 times == null ? "" : millis(times.p99()),
                 row.baseline(),
                 row.ratio(),
                 row.goal() == null ? "" : row.goal() + (Boolean.TRUE.equals(row.met()) ? ": met" : ": MISSED"));
+    }
+
+    private static String figure(double value) {
+        return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%.0f", value);
     }
 
     private static String millis(Duration time) {
