@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -114,6 +115,32 @@ final class TriggersTest {
             awaitInstances(workflows, 3);
 
             assertThat(instances(workflows)).extracting(Instance::workflow).containsOnlyOnce("middle");
+        }
+    }
+
+    @Test
+    void aTriggerHandsOverNoSecret() {
+        String module = "module lock { namespace 'urn:lock'; prefix l; import trimtab-extensions { prefix tt; }"
+                + " container lock { leaf floor { type uint8; } leaf code { type string; tt:secret; } } }";
+        server.put(TargetId.SYSTEM, "/system/models/model[name=lock][version=1.0.0]", """
+            {"source": [{"file-name": "lock.yang", "text": "%s", "implemented": true}]}""".formatted(module));
+        server.put(
+                TargetId.SYSTEM, "/system/targets/target[name=door]", "{\"model\": \"lock\", \"version\": \"1.0.0\"}");
+        server.define("spy", """
+            schedule: {on: {one: {with: {type: dev.trimtab.change, target: door, path: /lock}}}}
+            do: [{a: {set: '${ . }'}}]
+            """);
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+            for (int i = 0; i < 3; i++) {
+                server.put(new TargetId("door"), "/lock", "{\"floor\": %1$d, \"code\": \"sesame%1$d\"}".formatted(i));
+            }
+            awaitInstances(workflows, 3);
+
+            assertThat(instances(workflows))
+                    .allSatisfy(one -> assertThat(one.state().data().toString())
+                            .contains("(secret)")
+                            .doesNotContain("sesame"));
         }
     }
 
