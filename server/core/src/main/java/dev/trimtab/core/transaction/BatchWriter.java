@@ -71,21 +71,19 @@ final class BatchWriter {
         }
     }
 
-    /** Calls {@code wakeUp} when the present batch is written. */
-    void whenWritten(Runnable wakeUp) {
-        if (written != null) {
-            var _ = written.outcomes().whenComplete((_, _) -> wakeUp.run());
-        }
+    /** Is done when nothing is being written. */
+    CompletableFuture<?> writing() {
+        return written == null ? CompletableFuture.completedFuture(null) : written.outcomes();
     }
 
     /**
      * Begins to write what is stacked; the batch before must be settled.
      *
      * @param replies given when the batch is durable
-     * @param isMoreWaiting whether there is something else to do; otherwise the batch is settled when this returns
+     * @param isMoreComing whether there will be something else to do; otherwise the batch is settled when this returns
      * @param buildTime what it took to build the batch, in nanoseconds; 0 if it was built aside
      */
-    void write(List<Built> stacked, List<Reply> replies, boolean isMoreWaiting, long buildTime) {
+    void write(List<Built> stacked, List<Reply> replies, boolean isMoreComing, long buildTime) {
         building += buildTime == 0 ? 0 : (buildTime - building) / NEWEST;
         List<Built> wanted = wanted(stacked);
         boolean isWhole = wanted.size() == stacked.size();
@@ -100,7 +98,7 @@ final class BatchWriter {
             return;
         }
         // Commands for a target that the batch adds can be built only when it is there.
-        isInBackground = isMoreWaiting
+        isInBackground = isMoreComing
                 && isWorthwhile()
                 && wanted.stream().noneMatch(one -> one.candidate().isOfSystem());
         log.expect(wanted);

@@ -4,12 +4,9 @@ import dev.trimtab.core.store.Breakdown;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -30,7 +27,7 @@ final class CommitQueue implements AutoCloseable {
     private final Committer committer;
     private final int batchMax;
     private final Duration timeout;
-    private final BlockingQueue<Pending> queue;
+    private final Arrivals queue;
     private final Thread thread;
     private volatile boolean closed;
     private volatile boolean isLate;
@@ -39,7 +36,7 @@ final class CommitQueue implements AutoCloseable {
         this.committer = committer;
         this.batchMax = settings.batchMax();
         this.timeout = settings.commitTimeout();
-        this.queue = new LinkedBlockingQueue<>(settings.queueMax());
+        this.queue = new Arrivals(settings.queueMax());
         this.thread = Thread.ofPlatform().name("trimtab-committer").unstarted(this::run);
     }
 
@@ -92,17 +89,12 @@ final class CommitQueue implements AutoCloseable {
     }
 
     private void run() {
-        List<Pending> batch = new ArrayList<>();
         while (!closed || (!isLate && (!queue.isEmpty() || committer.isBusy()))) {
             try {
-                Duration look = committer.isBusy() ? LOOK_BUSY : LOOK;
-                Pending first = queue.poll(look.toMillis(), TimeUnit.MILLISECONDS);
-                if (first != null) {
-                    batch.add(first);
-                    queue.drainTo(batch, batchMax - 1);
-                }
-                if (first != null || committer.isBusy()) {
-                    committer.commit(batch, () -> !queue.isEmpty());
+                queue.await(committer.isBusy() ? LOOK_BUSY : LOOK);
+                List<Pending> batch = queue.take(batchMax);
+                if (!batch.isEmpty() || committer.isBusy()) {
+                    committer.commit(batch, queue);
                 } else {
                     committer.followNews();
                 }
@@ -112,8 +104,6 @@ final class CommitQueue implements AutoCloseable {
                 log.atError().setCause(e).log("a batch of transactions failed");
             } catch (Error e) { // without this thread nothing would be committed any more, and nobody would notice
                 Breakdown.end("the committer is broken", e);
-            } finally {
-                batch.clear();
             }
         }
         committer.close(STOPPED.asException());
@@ -128,7 +118,7 @@ final class CommitQueue implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        for (Pending late = queue.poll(); late != null; late = queue.poll()) {
+        for (Pending late : queue.take(Integer.MAX_VALUE)) {
             late.result().completeExceptionally(STOPPED.asException());
         }
     }

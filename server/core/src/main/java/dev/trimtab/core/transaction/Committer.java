@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -45,6 +44,7 @@ final class Committer {
     private final BatchWriter batches;
     private final Duration patience;
     private final boolean pipelined;
+    private final int batchMax;
     private final List<Aside> aside = new ArrayList<>();
     private final List<Written> written = new ArrayList<>();
 
@@ -90,6 +90,7 @@ final class Committer {
         this.batches = new BatchWriter(store, log, trees, turns, builders.threads());
         this.patience = settings.patience();
         this.pipelined = settings.pipelined();
+        this.batchMax = settings.batchMax();
     }
 
     /**
@@ -133,9 +134,9 @@ final class Committer {
      * those that are still being written because others wait already: {@link #isBusy} says whether there are some, and later calls answer
      * them.
      *
-     * @param isMoreWaiting whether the next call comes at once
+     * @param later those that come after them; some may be taken out and committed too, and for the rest the next call comes at once
      */
-    void commit(List<Pending> arrived, BooleanSupplier isMoreWaiting) {
+    void commit(List<Pending> arrived, Arrivals later) {
         turns.arrive(arrived);
         try {
             batches.follow();
@@ -148,9 +149,9 @@ final class Committer {
         }
         Duration left = patience;
         for (List<Pending> next = turns.next(); !next.isEmpty(); next = turns.next()) {
-            left = build(next, left, isMoreWaiting);
+            left = build(next, left, later);
         }
-        if (!isMoreWaiting.getAsBoolean()) {
+        if (!later.awaitDuring(batches.writing())) {
             batches.stands();
         }
     }
@@ -208,38 +209,59 @@ final class Committer {
      *
      * @return the patience for the next ones
      */
-    private Duration build(List<Pending> commands, Duration patience, BooleanSupplier isMoreWaiting) {
+    private Duration build(List<Pending> commands, Duration patience, Arrivals later) {
+        boolean isWriting = batches.isBusy();
         if (commands.stream().anyMatch(batches::isWriting)) {
             batches.stands();
         }
-        List<Pending> fresh =
-                commands.stream().filter(pending -> !isAnswered(pending)).toList();
-        var round = new Round(fresh, builders::build);
-        Future<?> thread;
-        try {
-            thread = builders.threads().submit(round);
-        } catch (OutOfMemoryError e) { // the system has no thread left
-            fail(fresh, new Failure.Internal(e).asException());
-            return patience;
+        var round = new Round(builders::build);
+        var _ = batches.writing().whenComplete((_, _) -> round.wakeUp());
+        for (List<Pending> next = commands; !next.isEmpty(); next = further(round, later)) {
+            add(round, next, patience);
         }
-        batches.whenWritten(round::wakeUp);
-        while (!round.await(patience)) {
-            batches.settleIfWritten();
-        }
-        Optional<Pending> slow = round.slow();
-        slow.ifPresent(pending -> leaveAside(pending, thread, round.late()));
         turns.comeBack(round.left());
         if (batches.stands()) {
-            write(round, pipelined && (!round.left().isEmpty() || isMoreWaiting.getAsBoolean()));
+            // Those who were just answered may well come again, although none of them is here yet.
+            write(round, pipelined && (isWriting || !round.left().isEmpty() || !later.isEmpty()));
         } else {
             turns.comeBack(round.commands());
         }
-        return slow.isPresent() ? PATIENCE_MIN : patience;
+        return round.slow().isPresent() ? PATIENCE_MIN : patience;
     }
 
-    private void write(Round round, boolean isMoreWaiting) {
+    private void add(Round round, List<Pending> commands, Duration patience) {
+        List<Pending> fresh =
+                commands.stream().filter(pending -> !isAnswered(pending)).toList();
+        Future<?> thread;
         try {
-            batches.write(round.built(), round.replies(), isMoreWaiting, round.time());
+            thread = round.add(fresh, builders.threads());
+        } catch (OutOfMemoryError e) { // the system has no thread left
+            fail(fresh, new Failure.Internal(e).asException());
+            return;
+        }
+        while (!round.await(patience)) {
+            batches.settleIfWritten();
+        }
+        round.slow().ifPresent(pending -> leaveAside(pending, thread, round.late()));
+    }
+
+    /** The commands that join a round because the batch before it is still being written; none when the round is complete. */
+    private List<Pending> further(Round round, Arrivals later) {
+        boolean isAnybodyAhead = turns.isAnybodyWaiting() || !aside.isEmpty() || !written.isEmpty();
+        if (isAnybodyAhead || !round.isOpen() || !later.awaitDuring(batches.writing())) {
+            return List.of();
+        }
+        List<Pending> further = later.take(batchMax - round.size());
+        if (further.stream().anyMatch(batches::isWriting)) {
+            turns.arrive(further);
+            return List.of();
+        }
+        return further;
+    }
+
+    private void write(Round round, boolean isMoreComing) {
+        try {
+            batches.write(round.built(), round.replies(), isMoreComing, round.time());
         } catch (RuntimeException e) {
             fail(round.commands(), new Failure.Internal(e).asException());
             trees.unstack();

@@ -8,6 +8,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The committer does not wait long for a single one. It leaves the thread alone with such a command, and everything that the others
  * have to do with goes on without it.
  */
-final class Round implements Runnable {
+final class Round {
     /**
      * What the trees of the candidates of one entry of the log may take of the heap before the next entry begins; a fraction of what the
      * change feed may, so that followers keep up.
@@ -27,17 +29,17 @@ final class Round implements Runnable {
     private static final long STACKED_OCTETS_MAX = 8 << 20;
 
     private final Function<Pending, Optional<Finished>> builder;
-    private final Deque<Pending> commands;
+    private final Deque<Pending> commands = new ArrayDeque<>();
     private final List<Built> built = new ArrayList<>();
     private final List<Reply> replies = new ArrayList<>();
     private final CompletableFuture<Optional<Finished>> late = new CompletableFuture<>();
     private @Nullable Pending present;
     private long begun = System.nanoTime();
-    private final long start = begun;
     private long time;
     private long octets;
     private long bytes;
-    private boolean over;
+    private int size;
+    private boolean over = true;
     private boolean isWoken;
 
     /**
@@ -45,13 +47,36 @@ final class Round implements Runnable {
      *
      * @param builder builds a command, or answers it
      */
-    Round(Collection<Pending> commands, Function<Pending, Optional<Finished>> builder) {
-        this.commands = new ArrayDeque<>(commands);
+    Round(Function<Pending, Optional<Finished>> builder) {
         this.builder = builder;
     }
 
-    @Override
-    public void run() {
+    /**
+     * Has commands built on top of what is built; called while the round {@link #isOpen}.
+     *
+     * @return ends the work when it is cancelled
+     * @throws OutOfMemoryError when the system has no thread left; the round is as it was
+     */
+    synchronized Future<?> add(Collection<Pending> more, ExecutorService threads) {
+        Future<?> thread = threads.submit(this::run);
+        commands.addAll(more);
+        size += more.size();
+        begun = System.nanoTime();
+        over = false;
+        return thread;
+    }
+
+    /** Whether all of its commands are built, so that further ones can be added. */
+    synchronized boolean isOpen() {
+        return over && present == null && commands.isEmpty();
+    }
+
+    /** How many commands were added. */
+    synchronized int size() {
+        return size;
+    }
+
+    private void run() {
         for (Pending next = begin(); next != null; next = begin()) {
             Optional<Finished> finished = builder.apply(next);
             if (!finish(finished)) {
@@ -89,7 +114,7 @@ final class Round implements Runnable {
             return false;
         }
         present = null;
-        time = System.nanoTime() - start;
+        time += System.nanoTime() - begun;
         finished.ifPresent(one -> {
             switch (one) {
                 case Built candidate -> stack(candidate);

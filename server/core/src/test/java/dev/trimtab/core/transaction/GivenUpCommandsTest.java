@@ -82,7 +82,7 @@ class GivenUpCommandsTest {
         Pending pen = pending(ADD_PEN, leavesAfter(1));
         Pending order = pending(ORDER_PEN, () -> false);
 
-        committer.commit(List.of(pen, order), () -> false);
+        committer.commit(List.of(pen, order), new Arrivals(1));
 
         assertThat(pen.result()).isCompletedExceptionally();
         assertThat(order.result().exceptionNow()).isInstanceOf(OvertakenException.class);

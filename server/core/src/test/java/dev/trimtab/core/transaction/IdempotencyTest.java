@@ -97,7 +97,7 @@ class IdempotencyTest {
         Pending first = pending();
         Pending second = pending();
 
-        committer.commit(List.of(first, second), () -> false);
+        committer.commit(List.of(first, second), new Arrivals(1));
 
         assertThat(first.result().resultNow().index()).isEqualTo(2);
         assertThat(second.result().join().index()).isEqualTo(2);

@@ -89,7 +89,7 @@ class LateCommitTest {
 
         Pending ink = pending(ADD_INK);
         Pending order = pending(ORDER_PEN);
-        committer.commit(List.of(ink, order), () -> false);
+        committer.commit(List.of(ink, order), new Arrivals(1));
 
         assertThat(List.of(ink, order))
                 .allSatisfy(one -> assertThat(one.result())
@@ -125,7 +125,7 @@ class LateCommitTest {
         Pending order = pending(ORDER_PEN);
         store.takeAtMost(1);
 
-        committer().commit(List.of(pen, order), () -> false);
+        committer().commit(List.of(pen, order), new Arrivals(1));
 
         assertThat(pen.result().resultNow().index()).isEqualTo(2);
         assertThat(order.result().resultNow().index()).isEqualTo(3);

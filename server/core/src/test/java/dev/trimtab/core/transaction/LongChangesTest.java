@@ -137,7 +137,7 @@ class LongChangesTest {
         Pending removal = pending(() -> false, REMOVAL_OF_ROME);
         Pending other = pending(() -> false, price(LIMA, "pen"));
 
-        committer.commit(List.of(large, both, behind, removal, other), () -> false);
+        committer.commit(List.of(large, both, behind, removal, other), new Arrivals(1));
         commitUntilDone(committer, other);
 
         assertThat(List.of(large, both, behind, removal))
@@ -152,7 +152,7 @@ class LongChangesTest {
 
     private static void commitUntilDone(Committer committer, Pending... commands) {
         while (!Stream.of(commands).allMatch(one -> one.result().isDone())) {
-            committer.commit(List.of(), () -> false);
+            committer.commit(List.of(), new Arrivals(1));
         }
     }
 

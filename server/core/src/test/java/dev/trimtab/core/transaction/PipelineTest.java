@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +41,8 @@ class PipelineTest {
     private final ConfigStore memory = ConfigStore.inMemory();
     private final CountDownLatch isNextBuilt = new CountDownLatch(1);
     private final AtomicBoolean isFirstWrite = new AtomicBoolean(true);
+    private final Arrivals later = new Arrivals(1000);
+    private final List<Integer> batchSizes = new CopyOnWriteArrayList<>();
     private boolean isWritingRefused;
     private final Committer committer = new Committer(
             StoreWithCommit.of(memory, this::write),
@@ -61,13 +64,14 @@ class PipelineTest {
                 throw new Failure.Unavailable("the store", Duration.ofSeconds(1)).asException();
             }
         }
+        batchSizes.add(batch.size());
         return memory.commit(batch);
     }
 
     @BeforeEach
     void addTheShop() {
         committer.begin(1);
-        committer.commit(List.of(pending(ADD_SHOP)), () -> false);
+        committer.commit(List.of(pending(ADD_SHOP)), new Arrivals(1));
     }
 
     private static Pending pending(Operation operation) {
@@ -90,12 +94,13 @@ class PipelineTest {
 
     private Pending commitWhileThePenIsWritten(Operation operation) {
         Pending pen = pending(CREATE_PEN);
-        committer.commit(List.of(pen), () -> true);
+        Pending next = pending(operation, isNextBuilt::countDown);
+        later.offer(next);
+        committer.commit(List.of(pen), later);
         assertThat(pen.result()).isNotDone();
         assertThat(committer.isBusy()).isTrue();
 
-        Pending next = pending(operation, isNextBuilt::countDown);
-        committer.commit(List.of(next), () -> false);
+        committer.commit(later.take(1), later);
 
         assertThat(pen.result().isCompletedExceptionally()).isEqualTo(isWritingRefused);
         assertThat(committer.isBusy()).isFalse();
@@ -119,11 +124,25 @@ class PipelineTest {
                 .mapToObj(i -> pending(update(SHOP, "/order[id=1]/item", "\"i" + i + "\"")))
                 .toList();
 
-        committer.commit(items, () -> true);
-        committer.commit(orders, () -> false);
+        orders.forEach(later::offer);
+        committer.commit(items, later);
+        committer.commit(later.take(orders.size()), later);
 
         assertThat(orders).allSatisfy(order -> assertThat(order.result()).isCompleted());
         assertThat(memory.lastIndex()).isEqualTo(1L + items.size() + orders.size());
+    }
+
+    @Test
+    void nextBatchGrowsAsLongAsTheOneBeforeIsWritten() {
+        Pending last = pending(update(SHOP, "/item[name=ink]/price", "2"), isNextBuilt::countDown);
+        later.offer(pending(ORDER_PEN));
+        later.offer(last);
+
+        committer.commit(List.of(pending(CREATE_PEN)), later);
+        committer.commit(later.take(1), later);
+
+        assertThat(last.result()).isCompleted();
+        assertThat(batchSizes).containsExactly(1, 1, 2);
     }
 
     @Test
