@@ -3,10 +3,13 @@ package dev.trimtab.app.workflow;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Problem;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What backends answered to a transaction. */
 final class Outcomes {
@@ -18,10 +21,13 @@ final class Outcomes {
                 .orElseThrow(() -> new Failure.NotFound("transaction " + index + " does not exist").asException());
     }
 
-    /** Changes with everything that the answers below depend on. */
-    static Object present(long index, Parts parts) {
-        return List.of(
-                parts.store().results(index),
+    /** Gives what changes with everything that the answers below depend on, such as the confirmation of a later transaction. */
+    static Supplier<Object> present(long index, Parts parts) {
+        Map<TargetId, Revision> revisions = transaction(index, parts).revisions();
+        return () -> List.of(
+                TargetResult.of(index, revisions, parts.store()).stream()
+                        .map(TargetResult::status)
+                        .toList(),
                 parts.targets().require(TargetId.SYSTEM).snapshot().revision());
     }
 

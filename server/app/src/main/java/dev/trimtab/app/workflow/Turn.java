@@ -334,7 +334,7 @@ final class Turn {
             return engine.answer(
                     state, new Engine.Answer(none, State.Result.UNCHANGED, 0, "there is no transaction"), now());
         }
-        runner.watch(kept.instance().id(), () -> Outcomes.present(outcome.transaction(), parts));
+        runner.watch(kept.instance().id(), Outcomes.present(outcome.transaction(), parts));
         Optional<Problem> refusal = Outcomes.refusal(outcome.transaction(), parts);
         if (refusal.isPresent()) {
             return engine.refuse(state, refusal.get(), now());

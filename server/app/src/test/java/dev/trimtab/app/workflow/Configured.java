@@ -41,6 +41,8 @@ final class Configured implements AutoCloseable {
     final ConfigStore store = ConfigStore.inMemory();
     /** How far the clock of the engines is ahead. */
     volatile Duration ahead = Duration.ZERO;
+    /** Whether workflows take the targets to have backends. */
+    volatile boolean hasBackends;
 
     final Targets targets = new Targets(new ChangeFeed(1000));
     private final Models models = new Models(
@@ -80,7 +82,7 @@ final class Configured implements AutoCloseable {
                         targets,
                         transactions,
                         reads(),
-                        _ -> false,
+                        _ -> hasBackends,
                         () -> Instant.now().plus(ahead)),
                 models,
                 authorizer);

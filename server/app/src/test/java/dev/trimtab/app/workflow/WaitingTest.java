@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,31 @@ final class WaitingTest {
 
         assertThat(end(parent, State.Status.COMPLETED).data().at("/0/target").asText())
                 .isEqualTo("acme");
+    }
+
+    @Test
+    void aWorkflowGoesOnWhenItsChangeIsConfirmedTogetherWithALaterOne() {
+        server.hasBackends = true;
+        server.put(Configured.ACME, "/traffic-class[traffic-class-id=a]", "{}");
+        server.define(
+                "patient",
+                "do: [{ready: {call: trimtab.require, with: {transaction: %d, within: PT1H}}}]"
+                        .formatted(server.store.lastIndex()));
+        String id = begin("patient");
+        awaitEffect(id, Effect.Outcome.class);
+        server.put(Configured.ACME, "/traffic-class[traffic-class-id=b]", "{}");
+        var later = server.targets.require(Configured.ACME).snapshot();
+
+        server.store.record(List.of(new TargetResult(
+                Configured.ACME,
+                later.transaction(),
+                later.revision(),
+                TargetResult.Status.APPLIED,
+                Instant.now(),
+                "")));
+
+        assertThat(end(id, State.Status.COMPLETED).data().path("outcome").asText())
+                .isEqualTo("applied");
     }
 
     @Test
