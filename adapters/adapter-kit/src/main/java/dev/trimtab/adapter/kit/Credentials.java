@@ -4,8 +4,7 @@ import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.TlsServerCredentials;
-import io.grpc.TlsServerCredentials.ClientAuth;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,15 +31,7 @@ final class Credentials {
         if (folder == null) {
             return InsecureServerCredentials.create();
         }
-        var credentials = TlsServerCredentials.newBuilder()
-                .keyManager(
-                        folder.resolve("tls.crt").toFile(),
-                        folder.resolve("tls.key").toFile());
-        Path authorities = folder.resolve("ca.crt");
-        if (Files.exists(authorities)) {
-            credentials.trustManager(authorities.toFile()).clientAuth(ClientAuth.REQUIRE);
-        }
-        return credentials.build();
+        return NettySslContextServerCredentials.create(new RenewedTls(folder));
     }
 
     /** Whether callers have to prove who they are. */

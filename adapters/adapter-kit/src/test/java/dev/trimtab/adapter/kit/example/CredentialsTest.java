@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.example;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -28,12 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** An adapter with a certificate, which asks for a client's certificate and for a token. */
 @SuppressWarnings("deprecation") // Netty warns of its certificates, which are good for tests only
 class CredentialsTest {
-    private final SelfSignedCertificate own = new SelfSignedCertificate("localhost");
+    private SelfSignedCertificate own = new SelfSignedCertificate("localhost");
     private final SelfSignedCertificate client = new SelfSignedCertificate("trimtab");
+    private final Path credentials;
     private final AdapterServer adapter;
 
     CredentialsTest(@TempDir Path folder) throws Exception {
-        Path credentials = Files.createDirectory(folder.resolve("credentials"));
+        credentials = Files.createDirectory(folder.resolve("credentials"));
         Files.copy(own.certificate().toPath(), credentials.resolve("tls.crt"));
         Files.copy(own.privateKey().toPath(), credentials.resolve("tls.key"));
         Files.copy(client.certificate().toPath(), credentials.resolve("ca.crt"));
@@ -71,6 +73,20 @@ class CredentialsTest {
     }
 
     @Test
+    void renewedCertificateCountsWithTheNextConnectionAndBrokenFilesOpenNoDoor() throws Exception {
+        own.delete();
+        own = new SelfSignedCertificate("localhost");
+        Files.copy(own.certificate().toPath(), credentials.resolve("tls.crt"), REPLACE_EXISTING);
+        Files.copy(own.privateKey().toPath(), credentials.resolve("tls.key"), REPLACE_EXISTING);
+        assertThat(capabilities(client, "open-sesame").getSupportedModelsList()).isNotEmpty();
+
+        Files.writeString(credentials.resolve("ca.crt"), "");
+        assertThat(capabilities(client, "open-sesame").getSupportedModelsList()).isNotEmpty();
+        Files.delete(credentials.resolve("ca.crt"));
+        assertThatExceptionOfType(StatusRuntimeException.class).isThrownBy(() -> capabilities(own, "open-sesame"));
+    }
+
+    @Test
     void adapterThatAsksNobodyIsForItsOwnMachineOnly(@TempDir Path other) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HostsAdapter.start(
@@ -79,11 +95,11 @@ class CredentialsTest {
     }
 
     private CapabilityResponse capabilities(SelfSignedCertificate shown, String token) throws IOException {
-        var credentials = TlsChannelCredentials.newBuilder()
+        var tls = TlsChannelCredentials.newBuilder()
                 .trustManager(own.certificate())
                 .keyManager(shown.certificate(), shown.privateKey())
                 .build();
-        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", adapter.port(), credentials)
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", adapter.port(), tls)
                 .overrideAuthority("localhost")
                 .build();
         var headers = new Metadata();
