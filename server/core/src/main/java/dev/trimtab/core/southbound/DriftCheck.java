@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 
 /**
  * Compares what a backend has with what it was given, in the terms of the model: another notation of a value, a default that is not told and
@@ -31,16 +33,19 @@ final class DriftCheck {
 
     private final List<Edit> edits = new ArrayList<>();
 
-    /** Whether the backend has any of the leaves that it was given, with whatever value. */
-    private boolean hasAny;
+    /** How many of the leaves that it was given the backend has, with whatever value, and how many it lacks. */
+    private long kept;
+
+    private long lost;
 
     /**
      * What a comparison found.
      *
      * @param edits what would lead the backend back
-     * @param hasLostAll whether it has nothing of what it was given, as after a reset
+     * @param hasLostMost whether it lacks most of what it was given. After a reset it may well have something: what it has from the factory,
+     *     and what was changed since
      */
-    record Found(List<Edit> edits, boolean hasLostAll) {}
+    record Found(List<Edit> edits, boolean hasLostMost) {}
 
     private DriftCheck(TargetSnapshot given, PresentTree present) {
         this.given = given;
@@ -69,7 +74,7 @@ final class DriftCheck {
         }
         var check = new DriftCheck(given, present);
         ours.forEach(check::compare);
-        return Optional.of(new Found(check.edits, !check.hasAny));
+        return Optional.of(new Found(check.edits, check.lost > check.kept));
     }
 
     /** The containers at the top that have something; all of it where there are lists, for which gNMI has no path. */
@@ -92,7 +97,7 @@ final class DriftCheck {
             case ROOT, CONTAINER, LIST -> false;
         };
         if (isLeaf) {
-            hasAny |= theirs.isPresent();
+            kept += theirs.isPresent() ? 1 : 0;
             if (theirs.isEmpty() ? !isDefault(schema, ours.node()) : !isSame(schema, ours.node(), theirs.get())) {
                 add(ours, theirs);
             }
@@ -107,6 +112,15 @@ final class DriftCheck {
         SchemaNode schema = ours.instance().schema();
         String before = theirs.map(node -> JsonWriter.text(schema, node)).orElse(null);
         edits.add(new Edit.Put(ours.instance().path(), JsonWriter.text(schema, ours.node()), before));
+        lost += theirs.isEmpty() ? leaves(ours.node()) : 0;
+    }
+
+    /** A leaf-list counts as one, and so does a container that is empty. */
+    private static long leaves(NormalizedNode node) {
+        return node instanceof NormalizedNodeContainer<?> parent && !(node instanceof LeafSetNode<?>)
+                ? Math.max(
+                        1, parent.body().stream().mapToLong(DriftCheck::leaves).sum())
+                : 1;
     }
 
     /** Whether the entry is in a list whose order is another one; that is told once, and its entries are not compared. */
@@ -121,7 +135,7 @@ final class DriftCheck {
             if (theirs.isEmpty() || isInOrder(ours, (MapNode) theirs.get())) {
                 return false;
             }
-            hasAny = true;
+            kept += leaves(theirs.get());
             SchemaNode schema = entry.schema();
             edits.add(new Edit.Put(list, JsonWriter.text(schema, ours), JsonWriter.text(schema, theirs.get())));
             return true;

@@ -197,10 +197,10 @@ final class DriftWatch implements Runnable {
                 }
             }
             case ADOPT -> {
-                if (compared.hasLostAll()) {
+                if (compared.hasLostMost()) {
                     context.report()
                             .problem(
-                                    "the backend has lost its whole configuration; that is only taken over on request");
+                                    "the backend has lost most of its configuration; that is only taken over on request");
                 } else {
                     adopt(some);
                 }

@@ -210,6 +210,17 @@ class DriftWatchTest {
     }
 
     @Test
+    void lossIsNotTakenOverBecauseAChangeHasReachedTheEmptyDevice() throws InterruptedException {
+        addTheDevice("adopt");
+        backends.getLast().reset();
+
+        applied(TestServer.update(LEAF, "/ports/port[name=p2]/mtu", "9000"));
+
+        assertThat(compare()).hasSize(3);
+        assertThat(intended()).contains("p1");
+    }
+
+    @Test
     void differenceIsCorrected() throws InterruptedException {
         addTheDevice("correct");
         backends.getLast().configure("/ports/port[name=p1]/mtu", "9000");
