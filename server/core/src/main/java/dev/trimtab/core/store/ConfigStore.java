@@ -75,7 +75,7 @@ public interface ConfigStore extends AutoCloseable {
     /** What the backends answered to transaction {@code index}; empty while none has. */
     List<TargetResult> results(long index);
 
-    /** The target's newest result with status {@link TargetResult.Status#APPLIED}; empty while there is none. */
+    /** The target's newest result with status {@link TargetResult.Status#APPLIED}, with all that was skipped so far; empty while there is none. */
     Optional<TargetResult> applied(TargetId target);
 
     /**

@@ -1,5 +1,7 @@
 package dev.trimtab.core.store;
 
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.DataInput;
@@ -25,6 +27,9 @@ import java.util.UUID;
  * whoever frames these values writes one first.
  */
 public final class StoreFormat {
+    /** Added to the status of a result that is followed by what it skipped. */
+    private static final int SKIPS = 0x10;
+
     private StoreFormat() {}
 
     /** Writes one element of a list. */
@@ -114,25 +119,42 @@ public final class StoreFormat {
         out.writeUTF(result.target().value());
         out.writeLong(result.index());
         out.writeLong(result.revision().value());
-        out.writeByte(
-                switch (result.status()) {
-                    case APPLIED -> 0;
-                    case REFUSED -> 1;
-                    case SUPERSEDED -> 2;
-                });
+        int status = switch (result.status()) {
+            case APPLIED -> 0;
+            case REFUSED -> 1;
+            case SUPERSEDED -> 2;
+        };
+        boolean skips = !result.skipped().equals(Skipped.NONE);
+        out.writeByte(skips ? status | SKIPS : status);
         Instant time = result.time();
         out.writeLong(time.getEpochSecond());
         out.writeInt(time.getNano());
         out.writeUTF(result.message());
+        if (skips) {
+            writeRuns(result.skipped().all(), out);
+            writeRuns(result.skipped().refused(), out);
+        }
     }
 
     public static TargetResult readResult(DataInput in) throws IOException {
         var target = new TargetId(in.readUTF());
         long index = in.readLong();
         var revision = new Revision(in.readLong());
-        TargetResult.Status status = readStatus(in);
+        int status = in.readByte();
         Instant time = Instant.ofEpochSecond(in.readLong(), in.readInt());
-        return new TargetResult(target, index, revision, status, time, in.readUTF());
+        var result = new TargetResult(target, index, revision, status(status & ~SKIPS), time, in.readUTF());
+        return (status & SKIPS) == 0 ? result : result.skipping(new Skipped(readRuns(in), readRuns(in)));
+    }
+
+    private static void writeRuns(ImmutableRangeSet<Long> runs, DataOutput out) throws IOException {
+        writeList(runs.asRanges().asList(), out, (run, to) -> {
+            to.writeLong(run.lowerEndpoint());
+            to.writeLong(run.upperEndpoint());
+        });
+    }
+
+    private static ImmutableRangeSet<Long> readRuns(DataInput in) throws IOException {
+        return ImmutableRangeSet.copyOf(readList(in, from -> Range.closedOpen(from.readLong(), from.readLong())));
     }
 
     /** Writes a transaction without its payload, which can be large and is written as it is. */
@@ -201,8 +223,7 @@ public final class StoreFormat {
         return Set.copyOf(readList(in, from -> new Revision(from.readLong())));
     }
 
-    private static TargetResult.Status readStatus(DataInput in) throws IOException {
-        int status = in.readByte();
+    private static TargetResult.Status status(int status) throws IOException {
         return switch (status) {
             case 0 -> TargetResult.Status.APPLIED;
             case 1 -> TargetResult.Status.REFUSED;

@@ -1,5 +1,6 @@
 package dev.trimtab.core.store;
 
+import com.google.common.collect.Range;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.DataInput;
@@ -28,19 +29,35 @@ final class TargetAnswers {
     private record Kind(TargetId target, TargetResult.Status status) {}
 
     void record(TargetResult result) {
-        if (result.status() == TargetResult.Status.SUPERSEDED && isAnswered(result)) {
-            return;
-        }
-        note(result);
         if (result.status() == TargetResult.Status.APPLIED) {
-            applied.merge(
-                    result.target(), result, (old, now) -> now.revision().compareTo(old.revision()) >= 0 ? now : old);
+            advance(result); // first: the note replaces a refusal of the same transaction
             confirm(result);
+        }
+        note(result.skipping(Skipped.NONE));
+    }
+
+    /** The newest confirmation has what all of them skipped. Each counts only for the revisions since the one before it. */
+    private void advance(TargetResult result) {
+        TargetResult before = applied.get(result.target());
+        long from = before == null ? 0 : before.revision().value();
+        long to = result.revision().value();
+        Skipped skipped = before == null ? Skipped.NONE : before.skipped();
+        if (to > from + 1) {
+            skipped = skipped.and(result.skipped(), Range.closedOpen(from + 1, to), refusedEnd(result.target()));
+        }
+        if (to >= from) {
+            applied.put(result.target(), result.skipping(skipped));
         }
     }
 
-    private boolean isAnswered(TargetResult result) {
-        return results.getOrDefault(result.index(), Map.of()).containsKey(result.target());
+    /** The revision after the newest one that was refused, and with it all that waited; 0 if none was. */
+    private long refusedEnd(TargetId target) {
+        NavigableSet<Long> refused = answered.get(new Kind(target, TargetResult.Status.REFUSED));
+        if (refused == null || refused.isEmpty()) {
+            return 0;
+        }
+        Map<TargetId, TargetResult> toNewest = Objects.requireNonNull(results.get(refused.last()));
+        return Objects.requireNonNull(toNewest.get(target)).revision().value() + 1;
     }
 
     /** What is newer may be under way already. */

@@ -16,12 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param revision the target's revision that was sent
  * @param time when the answer came
  * @param message the backend's reason for a refusal, at most 1,000 characters; empty otherwise
+ * @param skipped of a confirmation: the earlier revisions that it does not answer for
  */
 public record TargetResult(
-        TargetId target, long index, Revision revision, Status status, Instant time, String message) {
-    /**
-     * Kept of each target and each status. A confirmation answers for all that came before, unless another result of them is kept.
-     */
+        TargetId target, long index, Revision revision, Status status, Instant time, String message, Skipped skipped) {
+    /** Kept of each target and each status. For the others the newest confirmation answers, with what it has {@link Skipped}. */
     public static final int KEPT = 64;
 
     private static final int MESSAGE_MAX = 1000;
@@ -33,8 +32,8 @@ public record TargetResult(
         /** The backend refused it for a reason that trying again does not mend. */
         REFUSED,
         /**
-         * The backend never confirmed it as it was, and has a later transaction. Either that had overwritten all of this one while it
-         * waited; or the backend had refused this one, which the message says then.
+         * The backend has a later transaction, and is not known to have had this one. It was overwritten while it waited; or refused,
+         * which the message says then; or the server cannot tell.
          */
         SUPERSEDED
     }
@@ -45,14 +44,24 @@ public record TargetResult(
         }
     }
 
+    /** A result that skips nothing. */
+    public TargetResult(TargetId target, long index, Revision revision, Status status, Instant time, String message) {
+        this(target, index, revision, status, time, message, Skipped.NONE);
+    }
+
+    /** The same result with other revisions that it does not answer for. */
+    public TargetResult skipping(Skipped revisions) {
+        return new TargetResult(target, index, revision, status, time, message, revisions);
+    }
+
     /** Whether the backend said no to it, whatever it has taken since. */
     public boolean wasRefused() {
         return status == Status.REFUSED || (status == Status.SUPERSEDED && !message.isEmpty());
     }
 
     /**
-     * The answers to transaction {@code index}: noted ones, and for a target whose backend has confirmed a later revision that it
-     * holds this one too.
+     * The answers to transaction {@code index}: noted ones, and for a target whose backend has confirmed a later revision what
+     * that says of this one.
      *
      * @param revisions the targets asked for, each with the revision the transaction led to
      */
@@ -74,15 +83,21 @@ public record TargetResult(
     /** A transaction whose target has come to the revision that {@code newest} confirms, or was past it before. */
     private static TargetResult overtaken(
             long index, Revision revision, TargetResult newest, @Nullable TargetResult noted) {
-        if (noted != null && noted.status() == Status.SUPERSEDED) {
-            return noted;
-        }
+        Skipped skipped = newest.skipped();
+        String refusal = "the backend took a later transaction, with what is left of this one; it had refused this one";
+        String message = "";
         if (noted != null && noted.status() == Status.REFUSED && newest.index() > index) {
-            String message =
-                    "the backend took a later transaction, with what is left of this one; it had refused this one: "
-                            + noted.message();
-            return new TargetResult(newest.target(), index, revision, Status.SUPERSEDED, newest.time(), message);
+            message = refusal + ": " + noted.message();
+        } else if (skipped.refused().contains(revision.value())) {
+            message = refusal;
         }
-        return new TargetResult(newest.target(), index, revision, Status.APPLIED, newest.time(), "");
+        boolean isApplied = message.isEmpty() && !skipped.all().contains(revision.value());
+        return new TargetResult(
+                newest.target(),
+                index,
+                revision,
+                isApplied ? Status.APPLIED : Status.SUPERSEDED,
+                newest.time(),
+                message);
     }
 }

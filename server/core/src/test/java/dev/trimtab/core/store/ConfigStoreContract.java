@@ -240,7 +240,9 @@ public interface ConfigStoreContract {
 
         store().record(List.of(later, applied));
         assertThat(store().results(1)).containsExactly(applied);
-        assertThat(store().applied(LEAF_1)).contains(later);
+        assertThat(store().applied(LEAF_1))
+                .map(newest -> newest.skipping(Skipped.NONE))
+                .contains(later);
     }
 
     @Test
