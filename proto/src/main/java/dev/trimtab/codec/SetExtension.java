@@ -7,24 +7,38 @@ import com.google.protobuf.Parser;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.RegisteredExtension;
 import dev.trimtab.proto.v1.ExtensionNumber;
+import dev.trimtab.proto.v1.Reminder;
 import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
 import java.util.List;
 import java.util.Optional;
 
-/** Trimtab's extension of gNMI's Set: options in the request, their outcome in the answer. */
+/** Trimtab's extensions of gNMI's Set: options in the request, their outcome in the answer, and reminders for adapters. */
 public final class SetExtension {
-    /** The extension's number among the registered ones. */
+    /** The number of options and outcomes among the registered extensions. */
     public static final int NUMBER = ExtensionNumber.EXTENSION_NUMBER_SET_VALUE;
 
     private SetExtension() {}
 
     public static Extension of(SetOptions options) {
-        return extension(options);
+        return extension(NUMBER, options);
     }
 
     public static Extension of(SetOutcome outcome) {
-        return extension(outcome);
+        return extension(NUMBER, outcome);
+    }
+
+    public static Extension of(Reminder reminder) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_REMINDER_VALUE, reminder);
+    }
+
+    /**
+     * The reminder among the extensions of a SetRequest.
+     *
+     * @throws MalformedExtensionException where it cannot be read or is there twice
+     */
+    public static Optional<Reminder> reminder(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_REMINDER_VALUE, extensions, Reminder.parser());
     }
 
     /**
@@ -33,7 +47,7 @@ public final class SetExtension {
      * @throws MalformedExtensionException where they cannot be read or are there twice
      */
     public static Optional<SetOptions> options(List<Extension> extensions) {
-        return find(extensions, SetOptions.parser());
+        return find(NUMBER, extensions, SetOptions.parser());
     }
 
     /**
@@ -42,34 +56,34 @@ public final class SetExtension {
      * @throws MalformedExtensionException where it cannot be read or is there twice
      */
     public static Optional<SetOutcome> outcome(List<Extension> extensions) {
-        return find(extensions, SetOutcome.parser());
+        return find(NUMBER, extensions, SetOutcome.parser());
     }
 
-    private static Extension extension(MessageLite message) {
+    private static Extension extension(int number, MessageLite message) {
         return Extension.newBuilder()
                 .setRegisteredExt(
-                        RegisteredExtension.newBuilder().setIdValue(NUMBER).setMsg(message.toByteString()))
+                        RegisteredExtension.newBuilder().setIdValue(number).setMsg(message.toByteString()))
                 .build();
     }
 
-    private static <T> Optional<T> find(List<Extension> extensions, Parser<T> parser) {
+    private static <T> Optional<T> find(int number, List<Extension> extensions, Parser<T> parser) {
         List<ByteString> found = extensions.stream()
                 .filter(Extension::hasRegisteredExt)
                 .map(Extension::getRegisteredExt)
-                .filter(extension -> extension.getIdValue() == NUMBER)
+                .filter(extension -> extension.getIdValue() == number)
                 .map(RegisteredExtension::getMsg)
                 .toList();
         if (found.size() > 1) {
-            throw new MalformedExtensionException("extension " + NUMBER + " is there " + found.size() + " times");
+            throw new MalformedExtensionException("extension " + number + " is there " + found.size() + " times");
         }
-        return found.stream().findFirst().map(message -> parse(message, parser));
+        return found.stream().findFirst().map(message -> parse(number, message, parser));
     }
 
-    private static <T> T parse(ByteString message, Parser<T> parser) {
+    private static <T> T parse(int number, ByteString message, Parser<T> parser) {
         try {
             return parser.parseFrom(message);
         } catch (InvalidProtocolBufferException e) {
-            throw new MalformedExtensionException("extension " + NUMBER + " cannot be read", e);
+            throw new MalformedExtensionException("extension " + number + " cannot be read", e);
         }
     }
 }

@@ -61,7 +61,7 @@ class FaultsTest {
             await("the watch sees what is applied").atMost(SETTLED).until(() -> compared.get() > 0);
             Thread changes = Thread.ofVirtual().start(() -> change(chain));
             for (int round = 0; round < ROUNDS; round++) {
-                breakEverything(chain);
+                breakEverything(chain, round);
             }
             isOver.set(true);
             changes.join();
@@ -100,6 +100,9 @@ class FaultsTest {
                      "connectivity-service": {"core-5g": {"endpoint": "%s"}},
                      "ip-domain": [{"ip-domain-id": "pool", "dnn": "internet", "subnet": "10.1.0.0/16"}]}""".formatted(chain.coreEndpoint(i)));
             slice(operations, i, "always");
+            for (int round = 0; round < ROUNDS; round++) {
+                slice(operations, i, "orphan-" + round);
+            }
         }
         commit(chain, operations, "begin");
     }
@@ -109,6 +112,11 @@ class FaultsTest {
                 {"ip-domain": "pool", "mbr": {"uplink": "0", "downlink": "0"}, "traffic-class": "gold"}""");
         operation(operations, "create", site(site) + "/slice[slice-id=" + name + "]", """
                 {"sst": "1", "sd": "010203", "default-behavior": "ALLOW-ALL", "device-group": [{"device-group": "%s"}]}""".formatted(name));
+    }
+
+    private static void deleteSlice(ArrayNode operations, int site, String name) {
+        operation(operations, "delete", site(site) + "/slice[slice-id=" + name + "]", "");
+        operation(operations, "delete", site(site) + "/device-group[device-group-id=" + name + "]", "");
     }
 
     private static String site(int number) {
@@ -131,15 +139,26 @@ class FaultsTest {
     }
 
     /** Each fault once, at one of the cores, with a moment of trouble. */
-    private void breakEverything(FaultyChain chain) throws InterruptedException {
+    private void breakEverything(FaultyChain chain, int round) throws InterruptedException {
         List<Fault> faults = new ArrayList<>(Arrays.asList(Fault.values()));
         Collections.shuffle(faults, random);
         for (Fault fault : faults) {
             int core = random.nextInt(SITES.size());
             fault.begin(chain, core);
+            if (fault == Fault.ADAPTER_RESTARTS_EMPTY) {
+                deleteEverywhere(chain, "orphan-" + round); // the next adapter has never heard of it
+            }
             Thread.sleep(random.nextInt(400)); // the trouble itself, not a wait for something
             fault.end(chain, core);
         }
+    }
+
+    private static void deleteEverywhere(FaultyChain chain, String slice) {
+        ArrayNode operations = JSON.createArrayNode();
+        for (int i = 0; i < SITES.size(); i++) {
+            deleteSlice(operations, i, slice);
+        }
+        commit(chain, operations, "slices");
     }
 
     /** One change after the other: another MTU at both sites each time, and slices that come and go. */
@@ -154,8 +173,7 @@ class FaultsTest {
                 if (dice.nextBoolean()) {
                     slice(operations, site, name);
                 } else {
-                    operation(operations, "delete", site(site) + "/slice[slice-id=" + name + "]", "");
-                    operation(operations, "delete", site(site) + "/device-group[device-group-id=" + name + "]", "");
+                    deleteSlice(operations, site, name);
                 }
                 commit(chain, operations, "slices");
             } catch (UncheckedIOException | IllegalStateException e) {

@@ -16,6 +16,7 @@ final class FaultyChain implements AutoCloseable {
     private final List<Relay> waysToCores =
             cores.stream().map(core -> Relay.to(core.port())).toList();
     private final Relay wayToAdapter;
+    private int foldersLost;
     private AdapterProcess adapter;
     private ServerProcess server;
     private volatile Clients clients;
@@ -41,6 +42,8 @@ final class FaultyChain implements AutoCloseable {
         ADAPTER_HANGS((chain, _) -> chain.wayToAdapter.block(), (chain, _) -> chain.wayToAdapter.unblock()),
         ADAPTER_IS_CUT_OFF((chain, _) -> chain.wayToAdapter.cut(), (_, _) -> {}),
         ADAPTER_IS_KILLED((chain, _) -> chain.adapter.close(), (chain, _) -> chain.startAdapter()),
+        ADAPTER_RESTARTS_EMPTY((chain, _) -> chain.adapter.close(), (chain, _) -> chain.startAdapterEmpty()),
+        SERVER_HANGS((chain, _) -> chain.server.freeze(), (chain, _) -> chain.server.thaw()),
         SERVER_IS_KILLED((chain, _) -> chain.server.kill(), (chain, _) -> chain.startServer());
 
         private final Step breaking;
@@ -71,7 +74,7 @@ final class FaultyChain implements AutoCloseable {
 
     private AdapterProcess adapter(int port) {
         Program jar = Program.jar("adapters/sd-core/target/trimtab-sd-core.jar");
-        return AdapterProcess.start(jar.command(), folder.resolve("adapter"), port);
+        return AdapterProcess.start(jar.command(), folder.resolve("adapter-" + foldersLost), port);
     }
 
     private ServerProcess server() {
@@ -80,6 +83,11 @@ final class FaultyChain implements AutoCloseable {
 
     private void startAdapter() {
         adapter = adapter(adapter.port());
+    }
+
+    private void startAdapterEmpty() {
+        foldersLost++;
+        startAdapter();
     }
 
     private void startServer() {

@@ -1,34 +1,62 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.proto.gnmi.SetRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Supplier;
 
-/** What one target accepted last, on the disk: a line with the term, then the configuration as RFC 7951 JSON. */
+/**
+ * What one target accepted, on the disk. Each line has the term; the first then the configuration as RFC 7951 JSON, and the others a Set
+ * in Base64. A line with nothing but a term changes no configuration. Not thread-safe.
+ */
 final class AcceptedFile {
-    private final DurableFile file;
+    private final Journal journal;
 
     AcceptedFile(Path path) {
-        this.file = new DurableFile(path);
+        this.journal = new Journal(path);
     }
 
-    /** @param json the configuration without defaults */
-    record Accepted(Term term, String json) {}
+    /**
+     * What is in the file.
+     *
+     * @param json a configuration without defaults; empty if none had been accepted
+     * @param since what was accepted after it
+     */
+    record Accepted(Term term, String json, List<SetRequest> since) {}
 
-    Optional<Accepted> read() throws IOException {
-        return file.read().map(content -> {
-            String text = new String(content, StandardCharsets.UTF_8);
-            int line = text.indexOf('\n');
-            return new Accepted(Term.parse(text.substring(0, line)), text.substring(line + 1));
-        });
+    Accepted read() throws IOException {
+        List<String> lines = journal.read();
+        if (lines.isEmpty()) {
+            return new Accepted(Term.NONE, "", List.of());
+        }
+        List<SetRequest> since = new ArrayList<>();
+        for (String line : lines.subList(1, lines.size())) {
+            if (!content(line).isEmpty()) {
+                since.add(SetRequest.parseFrom(Base64.getDecoder().decode(content(line))));
+            }
+        }
+        String last = lines.getLast();
+        return new Accepted(Term.parse(last.substring(0, last.indexOf(' '))), content(lines.getFirst()), since);
     }
 
-    /** On the disk when it returns. */
-    void write(Accepted accepted) {
+    private static String content(String line) {
+        return line.substring(line.indexOf(' ') + 1);
+    }
+
+    /**
+     * On the disk when it returns.
+     *
+     * @param request the default instance if only the term is new
+     * @param json the configuration after it, as in {@link Accepted}
+     */
+    void write(Term term, SetRequest request, Supplier<String> json) {
+        byte[] change = request.toBuilder().clearExtension().build().toByteArray();
         try {
-            file.write((accepted.term + "\n" + accepted.json).getBytes(StandardCharsets.UTF_8));
+            journal.write(term + " " + Base64.getEncoder().encodeToString(change), () -> term + " " + json.get());
         } catch (IOException e) {
             throw new UncheckedIOException("the accepted configuration cannot be written", e);
         }

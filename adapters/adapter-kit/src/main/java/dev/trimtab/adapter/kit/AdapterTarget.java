@@ -1,10 +1,16 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.v1.Reminder;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +29,10 @@ final class AdapterTarget {
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private Term term;
+    /** Whether the files tell what was made for the target. Without an accepted configuration they may have been lost. */
+    private boolean knowsItsPast;
+
+    private boolean isReminded;
 
     private AdapterTarget(TargetId id, TargetTree tree, AcceptedFile file, Backend backend, Term term) {
         this.id = id;
@@ -36,14 +46,14 @@ final class AdapterTarget {
     /** A target as the last run left it; empty if there was none. */
     static AdapterTarget open(TargetId id, ServedModel served, AcceptedFile file, Backend backend) throws IOException {
         var tree = new TargetTree(id, served);
-        var accepted = file.read();
-        accepted.ifPresent(last -> tree.candidate(last.json()).commit());
-        return new AdapterTarget(
-                id,
-                tree,
-                file,
-                backend,
-                accepted.map(AcceptedFile.Accepted::term).orElse(Term.NONE));
+        AcceptedFile.Accepted accepted = file.read();
+        if (!accepted.json().isEmpty()) {
+            tree.candidate(accepted.json()).commit();
+        }
+        accepted.since().forEach(request -> tree.candidate(request).commit());
+        var target = new AdapterTarget(id, tree, file, backend, accepted.term());
+        target.knowsItsPast = !accepted.json().isEmpty() || !accepted.since().isEmpty();
+        return target;
     }
 
     TargetId id() {
@@ -81,14 +91,55 @@ final class AdapterTarget {
             if (claimed != null) {
                 fence(claimed);
             }
+            Optional<Reminder> reminder =
+                    knowsItsPast ? Optional.empty() : SetExtension.reminder(request.getExtensionList());
+            if (reminder.isPresent()) {
+                remember(request, reminder.get());
+            }
             TargetTree.Candidate candidate = tree.candidate(request);
             backend.apply(id, writer.write(candidate.root()));
-            file.write(new AcceptedFile.Accepted(term, candidate.json()));
+            file.write(term, request, candidate::json);
             candidate.commit();
+            knowsItsPast = true;
             log.atInfo().addKeyValue("target", id).addKeyValue("term", term).log("configuration accepted");
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Only the first reminder counts: what later ones add was sent to this very process. Source: ADR 37. */
+    private void remember(SetRequest request, Reminder reminder) throws BackendUnavailableException {
+        if (reminder.getDifference()) {
+            throw new BackendUnavailableException("the adapter has lost its files and needs the whole configuration");
+        }
+        if (reminder.getEarlierCount() == 0) { // a new target: it begins with an empty configuration
+            file.write(
+                    term, SetRequest.newBuilder().setPrefix(request.getPrefix()).build(), tree::json);
+            knowsItsPast = true;
+        } else if (!isReminded) {
+            backend.remind(id, earlier(request, reminder));
+            isReminded = true;
+        }
+    }
+
+    private List<Configuration> earlier(SetRequest request, Reminder reminder) {
+        var past = new TargetTree(id, tree.served());
+        past.candidate(request).commit();
+        List<Configuration> earlier = new ArrayList<>();
+        List<SetRequest> way = new ArrayList<>();
+        for (SetRequest back : reminder.getEarlierList()) {
+            way.add(back);
+            try {
+                past.candidate(way).commit();
+                earlier.add(writer.write(past.root().orElse(null)));
+                way.clear();
+            } catch (FailureException e) {
+                log.atWarn()
+                        .addKeyValue("target", id)
+                        .log("an earlier configuration does not fit the model and is passed over");
+            }
+        }
+        return earlier;
     }
 
     /** A larger term is kept before anything else is done, so that its predecessor is refused even if this Set fails. */
@@ -99,7 +150,7 @@ final class AdapterTarget {
                     .asException();
         }
         if (order > 0) {
-            file.write(new AcceptedFile.Accepted(claimed, tree.json()));
+            file.write(claimed, SetRequest.getDefaultInstance(), () -> knowsItsPast ? tree.json() : "");
             term = claimed;
         }
     }

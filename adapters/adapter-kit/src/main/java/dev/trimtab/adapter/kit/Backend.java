@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit;
 
 import dev.trimtab.model.TargetId;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -31,6 +32,14 @@ public interface Backend extends AutoCloseable {
      * @param accepted the last accepted configuration of every target
      */
     void resume(Map<TargetId, Configuration> accepted);
+
+    /**
+     * Tells, before an {@link #apply}, that the adapter has lost its files, and of which configurations the system may still hold
+     * something. Returns at once. It is told again after a restart, until a configuration has been accepted.
+     *
+     * @param earlier the newest first
+     */
+    default void remind(TargetId target, List<Configuration> earlier) {}
 
     /**
      * What the system reports of a target now, as RFC 7951 JSON: nodes of state, in lists with their keys. Answers at once; the backend

@@ -18,6 +18,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import dev.trimtab.proto.gnmi.SetRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -84,7 +85,16 @@ final class TargetTree {
      * @throws dev.trimtab.engine.failure.FailureException with every violation, or for a path that the model does not have
      */
     Candidate candidate(SetRequest request) {
-        return candidate(draft -> Operations.apply(request, served.model(), draft));
+        return candidate(List.of(request));
+    }
+
+    /** The candidate that requests lead to, one after the other. */
+    Candidate candidate(List<SetRequest> requests) {
+        return candidate(draft -> {
+            List<Violation> violations = new ArrayList<>();
+            requests.forEach(request -> violations.addAll(Operations.apply(request, served.model(), draft)));
+            return violations;
+        });
     }
 
     /** The candidate that is exactly {@code json}. */

@@ -3,6 +3,7 @@ package dev.trimtab.app.southbound;
 import com.google.protobuf.ByteString;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiPrefix;
+import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.southbound.Backend;
 import dev.trimtab.core.southbound.BackendChange;
 import dev.trimtab.core.southbound.BackendRefusedException;
@@ -21,11 +22,13 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.Reminder;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One target's backend behind a connection. */
 final class GnmiBackend implements Backend {
@@ -33,6 +36,11 @@ final class GnmiBackend implements Backend {
     private final GnmiConnection connection;
     private final Duration timeout;
     private volatile boolean masterArbitration = true;
+    private @Nullable Capabilities capabilities;
+
+    /** What the backend said in one session: its modules, or why it does not tell them. */
+    private record Capabilities(
+            long session, List<Module> modules, @Nullable String refusal) {}
 
     GnmiBackend(TargetId target, GnmiConnection connection, Duration timeout) {
         this.target = target;
@@ -77,12 +85,23 @@ final class GnmiBackend implements Backend {
         }
     }
 
-    private SetRequest request(BackendChange change) {
-        SetRequest.Builder request =
-                SetRequest.newBuilder().setPrefix(Path.newBuilder().setTarget(target.value()));
+    private static SetRequest.Builder operations(BackendChange change) {
+        SetRequest.Builder request = SetRequest.newBuilder();
         change.deletes().forEach(path -> request.addDelete(GnmiPaths.encode(path)));
         change.replacements().forEach(one -> request.addReplace(value(one.path(), one.json())));
         change.updates().forEach(one -> request.addUpdate(value(one.path(), one.json())));
+        return request;
+    }
+
+    private SetRequest request(BackendChange change) {
+        SetRequest.Builder request =
+                operations(change).setPrefix(Path.newBuilder().setTarget(target.value()));
+        BackendChange.Reminder reminder = change.reminder();
+        if (reminder != null) {
+            Reminder.Builder message = Reminder.newBuilder().setDifference(reminder.isDifference());
+            reminder.earlier().forEach(back -> message.addEarlier(operations(back)));
+            request.addExtension(SetExtension.of(message.build()));
+        }
         if (masterArbitration) {
             request.addExtension(Extension.newBuilder()
                     .setMasterArbitration(MasterArbitration.newBuilder()
@@ -137,7 +156,25 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
-    public List<Module> modules() throws BackendRefusedException, BackendUnavailableException {
+    public synchronized List<Module> modules() throws BackendRefusedException, BackendUnavailableException {
+        long session = session();
+        Capabilities known = capabilities;
+        if (known == null || session == 0 || known.session() != session) {
+            try {
+                known = new Capabilities(session, askForModules(), null);
+            } catch (BackendRefusedException e) {
+                known = new Capabilities(session, List.of(), String.valueOf(e.getMessage()));
+            }
+            capabilities = known;
+        }
+        String refusal = known.refusal();
+        if (refusal != null) {
+            throw new BackendRefusedException(refusal);
+        }
+        return known.modules();
+    }
+
+    private List<Module> askForModules() throws BackendRefusedException, BackendUnavailableException {
         try {
             return gNMIGrpc
                     .newBlockingStub(connection.channel())

@@ -44,7 +44,7 @@ public interface Backend extends AutoCloseable {
     record Module(String name, String version) {}
 
     /**
-     * The modules that the backend says it has.
+     * The modules that the backend says it has. Costs nothing once it has answered in this session.
      *
      * @throws BackendRefusedException when the backend does not tell
      * @throws BackendUnavailableException when the backend did not answer

@@ -1,6 +1,5 @@
 package dev.trimtab.core.southbound;
 
-import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Change;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
@@ -55,24 +54,26 @@ final class Backlog {
      * @param incomplete whether there were changes whose paths are not known
      * @param whole whether the backend is to get the whole configuration
      */
-    record Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole) {
-        /** The steps of which nothing is left at {@code sent}, because later ones changed the same; as many of the newest as are kept. */
-        List<Step> overwritten(Revision sent) {
-            if (steps.size() < 2) {
-                return List.of();
-            }
-            List<Step> overwritten = new ArrayList<>();
-            Set<Path> later = new HashSet<>();
-            for (Step step : steps.reversed()) {
-                if (step.revision().compareTo(sent) <= 0 && overwritten.size() < TargetResult.KEPT) {
-                    if (step.isWithin(later)) {
-                        overwritten.add(step);
-                    }
-                    later.addAll(step.touched());
+    record Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole) {}
+
+    /**
+     * The revisions of which something is known to be left at {@code sent}: later changes did not overwrite all of them. Of what came before
+     * a change whose paths are not here, that is not known.
+     */
+    synchronized List<Revision> carriedBy(Revision sent) {
+        List<Revision> carried = new ArrayList<>();
+        Set<Path> later = new HashSet<>();
+        long next = sent.value();
+        for (Step step : steps.reversed()) {
+            if (step.revision().value() == next) {
+                if (!step.isWithin(later)) {
+                    carried.add(step.revision());
                 }
+                later.addAll(step.touched());
+                next--;
             }
-            return overwritten.reversed();
         }
+        return carried;
     }
 
     synchronized void add(Change change) {

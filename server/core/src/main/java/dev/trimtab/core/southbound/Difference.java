@@ -7,10 +7,13 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** What a backend that holds nothing but one configuration needs to come to another. */
@@ -48,6 +51,33 @@ final class Difference {
             }
         }
         return new BackendChange(term, deletes, replacements, List.of());
+    }
+
+    /**
+     * The way back from {@code intended} through earlier configurations, but for those of another model.
+     *
+     * @param earlier the oldest first
+     */
+    static BackendChange.Reminder reminder(long term, TargetSnapshot intended, List<TargetSnapshot> earlier) {
+        List<BackendChange> back = new ArrayList<>();
+        TargetSnapshot from = intended;
+        for (TargetSnapshot to : earlier.reversed()) {
+            if (to.model().equals(intended.model())) {
+                back.add(between(term, from, to, paths(from, to)));
+                from = to;
+            }
+        }
+        return new BackendChange.Reminder(false, back);
+    }
+
+    /** Where two configurations of one model differ. */
+    static List<Path> paths(TargetSnapshot from, TargetSnapshot to) {
+        YangInstanceIdentifier root = YangInstanceIdentifier.of();
+        return TreeEdits.edits(
+                        to.model(), from.read(root).orElseThrow(), to.read(root).orElseThrow())
+                .stream()
+                .map(Edit::path)
+                .toList();
     }
 
     static byte[] json(SchemaNode schema, NormalizedNode node) {

@@ -22,6 +22,9 @@ final class Held {
     /** With more than these, nothing new is sent until the backend answers. */
     static final int SNAPSHOTS_MAX = 100;
 
+    /** Kept for an adapter that is this server's alone. */
+    static final int OF_ADAPTER_MAX = 32;
+
     private final TargetId target;
     private final ConfigStore store;
     private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
@@ -60,6 +63,21 @@ final class Held {
             fresh = next.revision();
         }
         return !ended;
+    }
+
+    /**
+     * As {@link #sending}, but a refusal does not take the note back: some of the adapter's systems may keep their part.
+     *
+     * <p>One system that is away must not keep changes from the others. So of too many, one in the middle is dropped: that system has one of
+     * the oldest, and the others have one of the newest.
+     */
+    synchronized boolean sendingToAdapter(TargetSnapshot next) {
+        if (snapshots.size() >= OF_ADAPTER_MAX && !snapshots.containsKey(next.revision())) {
+            snapshots.remove(snapshots().get(OF_ADAPTER_MAX / 2).revision());
+        }
+        boolean isOurs = sending(next);
+        fresh = null;
+        return isOurs;
     }
 
     /** Whether something may still be sent; false if another reconciler has taken over, or the target has let go of its backend. */

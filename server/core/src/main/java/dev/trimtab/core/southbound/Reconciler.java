@@ -1,5 +1,7 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.southbound.BackendChange.Reminder;
+import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
@@ -7,8 +9,6 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -18,7 +18,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -161,7 +160,13 @@ final class Reconciler implements Runnable {
         try {
             BackendChange change = change(from, intended, waiting);
             if (!change.isEmpty() || keepsPartOfRefused()) {
-                if (!maySend(intended)) {
+                if (exclusive && isAdapter()) {
+                    change = change.with(
+                            from == null
+                                    ? Difference.reminder(term, intended, held.snapshots())
+                                    : Reminder.OF_DIFFERENCE);
+                }
+                if (!maySend(intended, change)) {
                     return 0;
                 }
                 backend.set(change);
@@ -175,11 +180,8 @@ final class Reconciler implements Runnable {
         hasRefused = false;
         held.confirmed(intended);
         pause = RETRY_FIRST;
+        noteApplied(intended);
         backlog.confirmed(intended.revision());
-        for (Backlog.Step step : waiting.overwritten(intended.revision())) {
-            note(step.transaction(), step.revision(), TargetResult.Status.SUPERSEDED, "");
-        }
-        note(intended.transaction(), intended.revision(), TargetResult.Status.APPLIED, "");
         report.applied(intended.revision());
         onApplied.run();
         log.atInfo()
@@ -196,14 +198,21 @@ final class Reconciler implements Runnable {
      * undone, although that leaves no difference to what it confirmed last: it gets an empty change.
      */
     private boolean keepsPartOfRefused() throws BackendUnavailableException {
-        return hasRefused && SystemsBehind.areToldWith(Observation.modules(backend));
+        return hasRefused && isAdapter();
+    }
+
+    private boolean isAdapter() throws BackendUnavailableException {
+        return SystemsBehind.areToldWith(Observation.modules(backend));
     }
 
     /**
-     * Notes what is sent, unless each new session replaces all that the backend has. A removed target is shown as empty after it has let go
+     * Notes what is sent, unless each new session replaces all that a device has. A removed target is shown as empty after it has let go
      * of its backend, which must not be told that.
      */
-    private boolean maySend(TargetSnapshot intended) {
+    private boolean maySend(TargetSnapshot intended, BackendChange change) {
+        if (change.reminder() != null) {
+            return held.sendingToAdapter(intended);
+        }
         return (exclusive && corrects) ? held.isOurs() : held.sending(intended);
     }
 
@@ -212,7 +221,7 @@ final class Reconciler implements Runnable {
         if (from == null) {
             return exclusive ? Difference.whole(term, to) : Amendment.whole(term, held.snapshots(), to, backend);
         }
-        List<Path> touched = waiting.incomplete() ? differing(from, to) : touched(waiting, from);
+        List<Path> touched = waiting.incomplete() ? Difference.paths(from, to) : touched(waiting, from);
         return exclusive
                 ? Difference.between(term, from, to, touched)
                 : Amendment.between(term, from, to, touched, backend);
@@ -225,10 +234,10 @@ final class Reconciler implements Runnable {
         List<Backlog.Step> steps = waiting.steps();
         for (Backlog.Step step : steps.subList(Math.max(0, steps.size() - TargetResult.KEPT), steps.size())) {
             if (step.revision().compareTo(intended.revision()) < 0) {
-                note(step.transaction(), step.revision(), TargetResult.Status.REFUSED, reason(refusal));
+                noteRefused(step.transaction(), step.revision(), refusal);
             }
         }
-        note(intended.transaction(), intended.revision(), TargetResult.Status.REFUSED, reason(refusal));
+        noteRefused(intended.transaction(), intended.revision(), refusal);
         report.refused(reason(refusal));
         held.refused();
         log.atWarn()
@@ -256,20 +265,23 @@ final class Reconciler implements Runnable {
         return String.valueOf(exception.getMessage());
     }
 
-    private void note(long transaction, Revision revision, TargetResult.Status status, String message)
-            throws InterruptedException {
-        if (transaction > 0) {
-            results.add(List.of(new TargetResult(target, transaction, revision, status, clock.instant(), message)));
-        }
+    private void noteApplied(TargetSnapshot sent) throws InterruptedException {
+        Revision revision = sent.revision();
+        Skipped skipped = Skipped.before(revision, backlog.carriedBy(revision));
+        note(new TargetResult(
+                target, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), "", skipped));
     }
 
-    private static List<Path> differing(TargetSnapshot from, TargetSnapshot to) {
-        YangInstanceIdentifier root = YangInstanceIdentifier.of();
-        return TreeEdits.edits(
-                        to.model(), from.read(root).orElseThrow(), to.read(root).orElseThrow())
-                .stream()
-                .map(Edit::path)
-                .toList();
+    private void noteRefused(long transaction, Revision revision, BackendRefusedException refusal)
+            throws InterruptedException {
+        note(new TargetResult(
+                target, transaction, revision, TargetResult.Status.REFUSED, clock.instant(), reason(refusal)));
+    }
+
+    private void note(TargetResult result) throws InterruptedException {
+        if (result.index() > 0) {
+            results.add(List.of(result));
+        }
     }
 
     private static List<Path> touched(Backlog.Waiting waiting, TargetSnapshot applied) {

@@ -57,6 +57,20 @@ class HeldTest {
     }
 
     @Test
+    void adapterGetsWhatIsNewHoweverMuchIsNotAnswered() {
+        for (int revision = 2; revision <= 200; revision++) {
+            held.sendingToAdapter(snapshot(revision));
+            held.refused();
+        }
+
+        assertThat(held.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
+        assertThat(store.held().get(SHOP))
+                .hasSize(Held.OF_ADAPTER_MAX)
+                .map(Revision::value)
+                .contains(1L, 2L, 199L, 200L);
+    }
+
+    @Test
     void whoHandedOverSendsNothingMoreAndChangesNothing() {
         held.sending(snapshot(2));
 

@@ -34,6 +34,9 @@ class RemovedTargetTest {
                                 backlog.close(); // one look is enough
                                 return 1L;
                             }
+                            case "modules" -> {
+                                return List.of();
+                            }
                             case "set" -> sent.add(arguments[0]);
                             default -> {}
                         }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import dev.trimtab.model.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -189,6 +191,57 @@ class SouthboundTest {
         assertThat(result(overwritten).wasRefused()).isFalse();
         assertThat(result(kept).status()).isEqualTo(TargetResult.Status.APPLIED);
         assertThat(result(last).status()).isEqualTo(TargetResult.Status.APPLIED);
+    }
+
+    @Test
+    void noneOfManyOverwrittenChangesIsCalledApplied() throws InterruptedException {
+        backend().connect(0);
+        List<CommitResult> overwritten = new ArrayList<>();
+        for (int i = 0; i < 2 * TargetResult.KEPT; i++) {
+            overwritten.add(server.commit(update("/item[name=pen]/price", Integer.toString(i % 2))));
+        }
+        server.commit(delete("/item[name=pen]"));
+
+        backend().connect(2);
+        applied(update("/item[name=ink]/price", "2"));
+
+        assertThat(overwritten).map(one -> result(one).status()).containsOnly(TargetResult.Status.SUPERSEDED);
+    }
+
+    @Test
+    void changeThatWaitedForAnEarlierReconcilerIsNotCalledApplied() throws InterruptedException {
+        CommitResult confirmed = server.commit(update("/item[name=pen]/price", "1"));
+        southbound.awaitResults(confirmed.index(), confirmed.revisions(), LONG);
+        backend().connect(0);
+        CommitResult overwritten = server.commit(update("/item[name=pen]/price", "2"));
+        CommitResult last = server.commit(update("/item[name=pen]/price", "3"));
+
+        server.commit(update(TargetId.SYSTEM, "/system/targets/target[name=shop]/connection/port", "2"));
+        southbound.awaitResults(last.index(), last.revisions(), LONG);
+
+        assertThat(List.of(confirmed, overwritten, last))
+                .map(one -> result(one).status())
+                .containsExactly(
+                        TargetResult.Status.APPLIED, TargetResult.Status.SUPERSEDED, TargetResult.Status.APPLIED);
+    }
+
+    @Test
+    void adapterIsRemindedOfWhatItConfirmedAndOfWhatItRefused() throws InterruptedException {
+        backend().has(new Backend.Module("trimtab-adapter", ""));
+        applied(update("/item[name=pen]/price", "1"));
+        backend().failNext(new BackendRefusedException("too dear"));
+        answers(update("/item[name=pen]/price", "2"));
+        assertThat(backend().changes().getLast().reminder()).isEqualTo(BackendChange.Reminder.OF_DIFFERENCE);
+        backend().connect(0);
+        CommitResult last = server.commit(update("/item[name=pen]/price", "3"));
+
+        backend().connect(2);
+        southbound.awaitResults(last.index(), last.revisions(), LONG);
+
+        assertThat(requireNonNull(backend().changes().getLast().reminder()).earlier())
+                .flatMap(BackendChange::replacements)
+                .map(back -> new String(back.json(), StandardCharsets.UTF_8))
+                .containsExactly("2", "1");
     }
 
     private TargetResult result(CommitResult of) {

@@ -44,9 +44,11 @@ final class Change {
     /**
      * Tells every system its part; what moves from one to another is deleted at the old one only after the new one has it.
      *
+     * @param recoveries what has to be looked for first at each system; those that are done are removed
      * @throws BackendException with what each system said that did not accept its part; the others keep theirs
      */
-    void apply() throws BackendException {
+    void apply(Map<URI, Recovery> recoveries) throws BackendException {
+        recoveries.entrySet().removeIf(at -> isRecovered(at.getKey(), at.getValue()));
         refuseUntranslated();
         Map<URI, List<WantedObject>> first = parts(wanted.keySet(), _ -> true);
         tell(first);
@@ -57,9 +59,20 @@ final class Change {
         tell(then);
         Set<URI> present = new TreeSet<>(wanted.keySet());
         present.addAll(ledger.presentSystems());
+        present.addAll(recoveries.keySet());
         health.retain(target, present);
         if (!failures.isEmpty()) {
             throw failure();
+        }
+    }
+
+    private boolean isRecovered(URI system, Recovery recovery) {
+        try {
+            systems.apply(system).recover(target, recovery, wanted.containsKey(system));
+            return true;
+        } catch (BackendException e) {
+            failures.put(system, e);
+            return false;
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -34,7 +35,7 @@ final class Ledger {
     private final LedgerFile file;
     private final InstantSource clock;
     private final SortedMap<ObjectKey, LedgerEntry> entries;
-    private boolean isChanged;
+    private final Set<ObjectKey> unsaved = new HashSet<>();
 
     /** Reads the ledger of an earlier run, if there was one. */
     Ledger(LedgerFile file, InstantSource clock) throws IOException {
@@ -142,8 +143,21 @@ final class Ledger {
             entries.put(
                     object.key(),
                     present == null ? LedgerEntry.first(object, found.get(object.key())) : present.claimed(object));
+            unsaved.add(object.key());
         }
-        isChanged = true;
+    }
+
+    /**
+     * An object was sent before the adapter lost its files. In memory until {@link #save}.
+     *
+     * @param isThere whether its system holds it so; if it holds nothing under that name, it may still arrive
+     */
+    synchronized void recover(WantedObject object, boolean isThere) {
+        LedgerEntry sent = LedgerEntry.first(object, null).with(Requests.LOST);
+        entries.put(
+                object.key(),
+                isThere ? sent.accepted(object.body(), clock.instant()).settled(object) : sent.gone(clock.instant()));
+        unsaved.add(object.key());
     }
 
     /** The system accepted a claimed object. In memory until {@link #save}. */
@@ -183,7 +197,7 @@ final class Ledger {
             LedgerEntry after = entry.with(entry.requests().answered(clock.instant()));
             return after.requests().mayArrive(clock.instant()) ? after : null;
         });
-        isChanged = true;
+        unsaved.add(key);
     }
 
     /** A system accepted a change as a whole: these are all the objects there. In memory until {@link #save}. */
@@ -195,20 +209,32 @@ final class Ledger {
                 return entry;
             }
             WantedObject object = settled.get(key);
-            isChanged |= object == null || !entry.isSettled(object);
-            return object == null ? entry.unsettled() : entry.settled(object);
+            LedgerEntry after = object == null ? entry.unsettled() : entry.settled(object);
+            if (!after.equals(entry)) {
+                unsaved.add(key);
+            }
+            return after;
         });
         tidy();
     }
 
     /** A system is gone for good, with all that it had. In memory until {@link #save}. */
     synchronized void forget(URI system) {
-        isChanged |= entries.values().removeIf(entry -> entry.system().equals(system));
+        drop((_, entry) -> entry.system().equals(system));
     }
 
     /** Drops what cannot arrive any more. In memory until {@link #save}. */
     synchronized void tidy() {
-        isChanged |= entries.entrySet().removeIf(e -> isOver(e.getKey(), e.getValue()));
+        drop(this::isOver);
+    }
+
+    private void drop(BiPredicate<ObjectKey, LedgerEntry> which) {
+        List<ObjectKey> keys = entries.entrySet().stream()
+                .filter(e -> which.test(e.getKey(), e.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        keys.forEach(entries::remove);
+        unsaved.addAll(keys);
     }
 
     private void change(ObjectKey key, UnaryOperator<LedgerEntry> change) {
@@ -220,7 +246,9 @@ final class Ledger {
             } else {
                 entries.put(key, after);
             }
-            isChanged |= !after.equals(before);
+            if (!after.equals(before) || !entries.containsKey(key)) {
+                unsaved.add(key);
+            }
         }
     }
 
@@ -229,14 +257,14 @@ final class Ledger {
         return entry.isGone() && !(key.kind().isReadable() && entry.requests().mayArrive(clock.instant()));
     }
 
-    /** Writes the ledger to the disk, unless it is there as it is. */
+    /** Writes to the disk what has changed. */
     synchronized void save() {
-        if (!isChanged) {
+        if (unsaved.isEmpty()) {
             return;
         }
         try {
-            file.write(entries);
-            isChanged = false;
+            file.write(entries, unsaved);
+            unsaved.clear();
         } catch (IOException e) {
             throw new UncheckedIOException("the ledger cannot be written", e);
         }

@@ -110,11 +110,6 @@ record LedgerEntry(
         return system.equals(object.system()) && isSame(object.body(), accepted);
     }
 
-    /** Whether the last change that was accepted as a whole had exactly this. */
-    boolean isSettled(WantedObject object) {
-        return borrowed == null && isSame(object.body(), settled);
-    }
-
     /** Most objects are the very ones that were accepted: what did not change is not translated again. */
     private static boolean isSame(JsonNode one, @Nullable JsonNode other) {
         return one.equals(other) || (other != null && one.equals(LedgerEntry::compare, other));

@@ -91,6 +91,15 @@ final class Ledgers {
         of(target).claim(objects, found);
     }
 
+    /** See {@link Ledger#recover}; what some ledger knows of the object already counts more. */
+    synchronized void recover(TargetId target, WantedObject object, boolean isThere) {
+        TargetId owner = owners.get(object.key());
+        if (owner == null || !of(owner).knows(object.key())) {
+            owners.put(object.key(), target);
+            of(target).recover(object, isThere);
+        }
+    }
+
     private void refuseOwned(ObjectKey key, TargetId owner) throws BackendException {
         Ledger ledger = of(owner);
         ledger.tidy();

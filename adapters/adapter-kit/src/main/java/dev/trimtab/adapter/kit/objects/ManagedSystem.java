@@ -32,6 +32,7 @@ final class ManagedSystem implements AutoCloseable {
     private final boolean isForgotten;
     private final Duration settleTime;
     private final Clock clock = Clock.systemUTC();
+    private final SystemClient client;
     private final Ledgers ledgers;
     private final SystemsHealth health;
     private final Endpoints endpoints;
@@ -52,6 +53,7 @@ final class ManagedSystem implements AutoCloseable {
         this.address = address;
         this.isForgotten = isForgotten;
         this.settleTime = settings.settleTime();
+        this.client = client;
         this.ledgers = ledgers;
         this.health = health;
         this.endpoints =
@@ -90,6 +92,27 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
+    /**
+     * Finds what was made here for a target before the adapter lost its files.
+     *
+     * @param isNeeded whether the target still wants something here
+     */
+    void recover(TargetId target, Recovery recovery, boolean isNeeded) throws BackendException {
+        lock.lock();
+        try {
+            recovery.find(target, client, ledgers);
+            health.checked(target, address, null);
+        } catch (BackendException e) {
+            health.changed(target, address, e);
+            if (isNeeded) {
+                throw e;
+            }
+            giveUp(target, e);
+        } finally {
+            saveAndUnlock(ledgers.of(target));
+        }
+    }
+
     /** A ledger that cannot be written, because the disk is full, must not keep others from the system for good. */
     private void saveAndUnlock(Ledger ledger) {
         try {
@@ -119,16 +142,20 @@ final class ManagedSystem implements AutoCloseable {
         try {
             endpoints.drive(target, List.of());
         } catch (BackendException e) {
-            if (!isForgotten) {
-                throw forgettable(e);
-            }
-            ledgers.of(target).forget(address);
-            log.atWarn()
-                    .addKeyValue("target", target)
-                    .addKeyValue("system", address)
-                    .addKeyValue("reason", e.reason())
-                    .log("system forgotten, with what it may still hold");
+            giveUp(target, e);
         }
+    }
+
+    private void giveUp(TargetId target, BackendException e) throws BackendUnavailableException {
+        if (!isForgotten) {
+            throw forgettable(e);
+        }
+        ledgers.of(target).forget(address);
+        log.atWarn()
+                .addKeyValue("target", target)
+                .addKeyValue("system", address)
+                .addKeyValue("reason", e.reason())
+                .log("system forgotten, with what it may still hold");
     }
 
     private BackendUnavailableException forgettable(BackendException e) {

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -39,6 +41,7 @@ public final class ObjectsBackend implements Backend {
     private final Map<URI, Watched> systems = new ConcurrentSkipListMap<>();
     private final Map<TargetId, Translator> translators = new ConcurrentHashMap<>();
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
+    private final Map<TargetId, Map<URI, Recovery>> recoveries = new ConcurrentHashMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
     private final SystemsHealth health = new SystemsHealth(Clock.systemUTC(), target -> onStateChange.accept(target));
     private boolean isResumed;
@@ -77,8 +80,14 @@ public final class ObjectsBackend implements Backend {
         Map<URI, SystemPart> wanted = translators
                 .computeIfAbsent(target, _ -> new Translator(translation))
                 .translate(configuration.json());
-        new Change(target, wanted, ledgers.of(target), health, address -> watched(address).system).apply();
+        new Change(target, wanted, ledgers.of(target), health, address -> watched(address).system)
+                .apply(recoveries.getOrDefault(target, new TreeMap<>()));
         configurations.put(target, configuration.json());
+    }
+
+    @Override
+    public void remind(TargetId target, List<Configuration> earlier) {
+        recoveries.put(target, Recovery.of(earlier, translation));
     }
 
     /** Starts the checks in the background. What each system accepted is in the ledgers. */

@@ -10,10 +10,13 @@ import dev.trimtab.adapter.kit.AdapterServer;
 import dev.trimtab.adapter.kit.AdapterSettings;
 import dev.trimtab.adapter.kit.fake.FakeSystems;
 import dev.trimtab.adapter.kit.objects.SystemClient;
+import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.codec.SetExtension;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.Reminder;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -24,9 +27,11 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +49,35 @@ class HostsAdapterTest {
         assertThat(systems.objects(SERVER, HostsTranslation.RECORD)).containsOnlyKeys("a", "b");
 
         set(systems, SERVER, "b");
+        assertThat(systems.log()).containsExactly("put record 'a'", "put record 'b'", "delete record 'a'");
+    }
+
+    @Test
+    void aSmallChangeOfManyHostsWritesLittleAndOutlivesARestart() throws IOException {
+        var systems = new FakeSystems(HostsTranslation.RECORD);
+        String[] names = IntStream.range(0, 50).mapToObj(i -> "h" + i).toArray(String[]::new);
+
+        send(systems, whole(SERVER, names), deletion("h1"));
+        for (String file : List.of("targets/office.accepted", "ledgers/office.ledger")) {
+            assertThat(Files.readAllLines(folder.resolve(file)).getLast()).hasSizeLessThan(100);
+        }
+        send(systems, with(Reminder.newBuilder().setDifference(true), deletion("h2")));
+
+        assertThat(systems.log().stream().skip(names.length))
+                .containsExactly("delete record 'h1'", "delete record 'h2'");
+    }
+
+    @Test
+    void anAdapterWithoutItsFilesTakesNoDifferenceAndIsRemindedOfWhatItMade() throws IOException {
+        var systems = new FakeSystems(HostsTranslation.RECORD);
+        set(systems, SERVER, "a", "b");
+        folder = folder.resolve("empty");
+
+        assertThatExceptionOfType(StatusRuntimeException.class)
+                .isThrownBy(() -> send(systems, with(Reminder.newBuilder().setDifference(true), deletion("a"))))
+                .withMessageStartingWith("UNAVAILABLE");
+        send(systems, with(Reminder.newBuilder().addEarlier(whole(SERVER, "a", "b")), whole(SERVER, "b")));
+
         assertThat(systems.log()).containsExactly("put record 'a'", "put record 'b'", "delete record 'a'");
     }
 
@@ -100,17 +134,40 @@ class HostsAdapterTest {
 
     /** Starts the adapter as the last call left it, and replaces the whole configuration. */
     private void set(SystemClient client, URI server, String... names) throws IOException {
+        send(client, whole(server, names));
+    }
+
+    private static SetRequest whole(URI server, String... names) {
         var hosts = new StringBuilder();
         for (String name : names) {
             hosts.append(hosts.isEmpty() ? "" : ",").append("{\"name\": \"" + name + "\", \"address\": \"10.0.0.1\"}");
         }
         String json = "{\"hosts:name-server\": \"" + server + "\", \"hosts:host\": [" + hosts + "]}";
+        return replace(json);
+    }
+
+    private static SetRequest deletion(String name) {
+        return replace("").toBuilder()
+                .clearReplace()
+                .addDelete(GnmiPaths.encode(dev.trimtab.model.Path.parse("/host[name=" + name + "]")))
+                .build();
+    }
+
+    private static SetRequest with(Reminder.Builder reminder, SetRequest request) {
+        return request.toBuilder()
+                .addExtension(SetExtension.of(reminder.build()))
+                .build();
+    }
+
+    private void send(SystemClient client, SetRequest... requests) throws IOException {
         try (AdapterServer adapter = HostsAdapter.start(AdapterSettings.of("127.0.0.1", 0, folder), client)) {
             ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", adapter.port())
                     .usePlaintext()
                     .build();
             try {
-                gNMIGrpc.newBlockingStub(channel).set(replace(json));
+                for (SetRequest request : requests) {
+                    gNMIGrpc.newBlockingStub(channel).set(request);
+                }
             } finally {
                 channel.shutdownNow();
             }

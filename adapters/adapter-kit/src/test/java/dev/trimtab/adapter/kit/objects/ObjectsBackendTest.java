@@ -379,6 +379,46 @@ class ObjectsBackendTest {
         another.close();
     }
 
+    @Test
+    void afterALossOfItsFilesTheAdapterDeletesWhatItMadeAndNothingOfOthers() throws Exception {
+        apply();
+        var theirs = JSON.createObjectNode().put("count", 9);
+        systems.tamper(new ObjectKey(LAMP, ONE, "cellar"), theirs);
+        systems.tamper(new ObjectKey(LAMP, ONE, "garden"), theirs);
+        room("cellar", ONE); // never arrived
+        restartEmpty();
+        house.putArray("house:room");
+        systems.silence(TWO);
+
+        assertThatExceptionOfType(BackendUnavailableException.class).isThrownBy(this::apply);
+        assertThat(status(TWO)).isEqualTo("unreachable");
+        assertThat(systems.objects(ONE, LAMP)).containsOnlyKeys("cellar", "garden");
+
+        systems.behave(TWO);
+        apply();
+        assertThat(systems.objects(TWO, LAMP)).isEmpty();
+    }
+
+    @Test
+    void refusalAfterALossOfItsFilesLeavesEverythingAsItWas() throws Exception {
+        apply();
+        restartEmpty();
+        at("/house:room/0").put("name", "cellar");
+        systems.refuse(new ObjectKey(LAMP, ONE, "cellar"), "too dark");
+
+        assertThatExceptionOfType(BackendRefusedException.class).isThrownBy(this::apply);
+
+        assertThat(systems.objects(ONE, ROOM)).containsOnlyKeys("kitchen");
+        assertThat(systems.objects(ONE, LAMP)).containsOnlyKeys("kitchen");
+    }
+
+    private void restartEmpty() throws IOException {
+        backend.close();
+        Files.delete(folder.resolve("ledgers/house.ledger"));
+        backend = open();
+        backend.remind(HOUSE, List.of(new Configuration(house.deepCopy())));
+    }
+
     /** It was sent and not answered, and then deleted before it was there. */
     private void loseTheLampOfTheKitchen() throws BackendException {
         systems.holdUp(new ObjectKey(LAMP, ONE, "kitchen"));

@@ -1,0 +1,67 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Finds at one system what the adapter made for a target before it lost its files: the objects that are as one of the earlier
+ * configurations wanted them. What has such a name and another content is somebody else's. Not thread-safe. Source: ADR 37.
+ */
+final class Recovery {
+    /** What each object may have been sent as, the newest first. */
+    private final Map<ObjectKey, SequencedSet<WantedObject>> versions = new TreeMap<>();
+
+    private Recovery() {}
+
+    /**
+     * What to look for at each system.
+     *
+     * @param earlier the newest first
+     */
+    static Map<URI, Recovery> of(List<Configuration> earlier, Translation translation) {
+        var translator = new Translator(translation);
+        Map<URI, Recovery> systems = new TreeMap<>();
+        earlier.stream()
+                .flatMap(configuration -> translator.translate(configuration.json()).values().stream())
+                .filter(part -> part.violations().isEmpty()) // the others were never sent
+                .flatMap(part -> part.objects().values().stream())
+                .filter(object -> object.key().kind().isReadable())
+                .forEach(object -> systems.computeIfAbsent(object.system(), _ -> new Recovery())
+                        .add(object));
+        return systems;
+    }
+
+    private void add(WantedObject object) {
+        versions.computeIfAbsent(object.key(), _ -> new LinkedHashSet<>()).add(object);
+    }
+
+    /** Takes what is found into the target's ledger, and changes nothing at the system. A second call is harmless. */
+    void find(TargetId target, SystemClient client, Ledgers ledgers) throws BackendException {
+        Map<ObjectKey, JsonNode> held = new TreeMap<>();
+        Map<URI, List<ObjectKey>> endpoints =
+                versions.keySet().stream().collect(Collectors.groupingBy(ObjectKey::endpoint));
+        for (var endpoint : endpoints.entrySet()) {
+            held.putAll(client.read(endpoint.getKey(), endpoint.getValue()));
+        }
+        versions.forEach((key, sent) -> {
+            JsonNode present = held.get(key);
+            if (present == null) {
+                ledgers.recover(target, sent.getFirst(), false);
+            } else {
+                sent.stream()
+                        .filter(object -> client.isHeld(object.body(), present))
+                        .findFirst()
+                        .ifPresent(object -> ledgers.recover(target, object, true));
+            }
+        });
+    }
+}
