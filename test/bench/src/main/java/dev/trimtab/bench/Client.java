@@ -39,6 +39,12 @@ final class Client implements AutoCloseable {
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(credentials));
     }
 
+    /** A client of an adapter, which asks nobody who they are. */
+    Client(int port) {
+        channel = channel(port);
+        stub = gNMIGrpc.newBlockingStub(channel);
+    }
+
     static ManagedChannel channel(int port) {
         return NettyChannelBuilder.forAddress("127.0.0.1", port)
                 .usePlaintext()

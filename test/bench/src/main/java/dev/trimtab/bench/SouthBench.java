@@ -35,6 +35,9 @@ final class SouthBench {
         if (isAsked.test("south.restart")) {
             show.accept(restart());
         }
+        if (isAsked.test("south.adapter")) {
+            new AdapterBench(folder.resolve("south.adapter")).run(show);
+        }
     }
 
     /** From a client's request to the call of the backend: the commit and everything else is in it. */
