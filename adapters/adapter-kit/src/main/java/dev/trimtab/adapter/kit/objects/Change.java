@@ -103,8 +103,11 @@ final class Change {
     }
 
     private List<WantedObject> part(URI system, Predicate<URI> stays) {
-        var objects =
-                new TreeMap<>(wanted.getOrDefault(system, new SystemPart()).objects());
+        var own = wanted.getOrDefault(system, new SystemPart()).objects();
+        if (wanted.keySet().stream().noneMatch(other -> !other.equals(system) && stays.test(other))) {
+            return List.copyOf(own.values());
+        }
+        var objects = new TreeMap<>(own);
         for (WantedObject object : ledger.settled(system)) {
             if (!objects.containsKey(object.key()) && isMoving(object, system, stays)) {
                 objects.put(object.key(), object);

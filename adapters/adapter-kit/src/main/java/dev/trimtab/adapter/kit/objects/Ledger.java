@@ -12,9 +12,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 final class Ledger {
     private final LedgerFile file;
     private final InstantSource clock;
-    private final SortedMap<ObjectKey, LedgerEntry> entries;
+    private final NavigableMap<ObjectKey, LedgerEntry> entries;
     private final Set<ObjectKey> unsaved = new HashSet<>();
 
     /** Reads the ledger of an earlier run, if there was one. */

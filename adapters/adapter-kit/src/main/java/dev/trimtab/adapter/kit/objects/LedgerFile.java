@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +38,8 @@ final class LedgerFile {
      *
      * @throws IOException when it cannot be read, or has a kind that the adapter does not know
      */
-    SortedMap<ObjectKey, LedgerEntry> read() throws IOException {
-        SortedMap<ObjectKey, LedgerEntry> entries = new TreeMap<>();
+    NavigableMap<ObjectKey, LedgerEntry> read() throws IOException {
+        NavigableMap<ObjectKey, LedgerEntry> entries = new TreeMap<>();
         for (String change : journal.read()) {
             for (JsonNode object : JSON.readTree(change)) {
                 if (object.has("system")) {

@@ -17,7 +17,9 @@ public record ObjectKey(ObjectKind kind, URI endpoint, String name) implements C
 
     @Override
     public int compareTo(ObjectKey other) {
-        return CREATION.compare(this, other);
+        boolean isNeighbour =
+                kind.equals(other.kind) && endpoint.equals(other.endpoint); // far cheaper than their order
+        return isNeighbour ? name.compareTo(other.name) : CREATION.compare(this, other);
     }
 
     @Override

@@ -43,8 +43,12 @@ final class Others {
      * deleted, stays like that.
      */
     List<WantedObject> overwritten(Ledger ledger, URI endpoint, List<WantedObject> wanted) throws BackendException {
+        List<WantedObject> originals = ledger.originals(system);
+        if (originals.isEmpty()) {
+            return List.of();
+        }
         Set<ObjectKey> keys = wanted.stream().map(WantedObject::key).collect(Collectors.toSet());
-        List<WantedObject> borrowed = ledger.originals(system).stream()
+        List<WantedObject> borrowed = originals.stream()
                 .filter(object -> object.key().endpoint().equals(endpoint) && !keys.contains(object.key()))
                 .toList();
         if (borrowed.isEmpty()) {
