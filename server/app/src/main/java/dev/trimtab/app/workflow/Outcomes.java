@@ -49,6 +49,12 @@ final class Outcomes {
         return transaction(index, parts).revisions().keySet().stream().anyMatch(parts.backends());
     }
 
+    /** Whether a backend has confirmed a later configuration, and not this one. */
+    static boolean isSuperseded(long index, Parts parts) {
+        return answers(transaction(index, parts), parts).stream()
+                .anyMatch(answer -> answer.status() == TargetResult.Status.SUPERSEDED);
+    }
+
     /** Why a backend has refused it; it may have taken a later transaction since, with what was left of this one. */
     static Optional<Problem> refusal(long index, Parts parts) {
         return answers(transaction(index, parts), parts).stream()

@@ -349,7 +349,8 @@ final class Turn {
         List<String> missing = Outcomes.missing(outcome.transaction(), parts);
         if (missing.isEmpty()) {
             boolean isApplied = Outcomes.concernsBackends(outcome.transaction(), parts);
-            JsonNode value = JsonNodeFactory.instance.objectNode().put("outcome", isApplied ? "applied" : "none");
+            String word = Outcomes.isSuperseded(outcome.transaction(), parts) ? "superseded" : "applied";
+            JsonNode value = JsonNodeFactory.instance.objectNode().put("outcome", isApplied ? word : "none");
             return engine.answer(
                     state,
                     isApplied

@@ -177,8 +177,8 @@ class StoreRestartTest {
 
         try (var store = open(bounds)) {
             assertThat(store.read(1, each)).hasSize(each);
-            assertThat(store.commit(List.of(proposal(LEAF_1, 2 * each, "next"))))
-                    .containsExactly(new CommitOutcome.Committed(2 * each + 1));
+            assertThat(store.commit(List.of(proposal(LEAF_1, 2L * each, "next"))))
+                    .containsExactly(new CommitOutcome.Committed(2L * each + 1));
         }
     }
 

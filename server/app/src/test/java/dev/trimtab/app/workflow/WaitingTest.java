@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Effect;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances that wait for changes, for each other, and for people. */
 final class WaitingTest {
@@ -69,8 +72,9 @@ final class WaitingTest {
                 .isEqualTo("acme");
     }
 
-    @Test
-    void aWorkflowGoesOnWhenItsChangeIsConfirmedTogetherWithALaterOne() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWorkflowGoesOnWhenALaterChangeIsConfirmed(boolean isSkipped) {
         server.hasBackends = true;
         server.put(Configured.ACME, "/traffic-class[traffic-class-id=a]", "{}");
         server.define(
@@ -88,10 +92,11 @@ final class WaitingTest {
                 later.revision(),
                 TargetResult.Status.APPLIED,
                 Instant.now(),
-                "")));
+                "",
+                isSkipped ? Skipped.before(later.revision(), List.of()) : Skipped.NONE)));
 
         assertThat(end(id, State.Status.COMPLETED).data().path("outcome").asText())
-                .isEqualTo("applied");
+                .isEqualTo(isSkipped ? "superseded" : "applied");
     }
 
     @Test
