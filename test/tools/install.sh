@@ -103,9 +103,10 @@ install_redocly() { npm_install redocly "@redocly/cli@$REDOCLY"; }
 
 # Jars from Maven Central into a folder: maven_copy NAME FOLDER GROUP:ARTIFACT:VERSION...
 maven_copy() {
-    local name=$1 folder=$2 artifact
+    local name=$1 folder=$2 artifact locking
+    mapfile -t locking < "$here/../../.mvn/maven.config" # the build may use the local repository at the same time
     for artifact in "${@:3}"; do
-        (cd "$work" && logged "$here/../../mvnw" -B -ntp org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
+        (cd "$work" && logged "$here/../../mvnw" -B -ntp "${locking[@]}" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
             "-Dartifact=$artifact" "-DoutputDirectory=$folder" -Dmdep.stripVersion=true) ||
             { cannot "$name" "Maven did not get $artifact, see $log"; return 1; }
     done
