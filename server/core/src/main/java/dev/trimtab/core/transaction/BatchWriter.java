@@ -37,6 +37,8 @@ final class BatchWriter {
     private long building;
 
     private volatile long writing;
+    /** How many batches are in these averages; those of a few say nothing. */
+    private long measured;
 
     private record Batch(List<Built> built, List<Reply> replies, CompletableFuture<List<CommitOutcome>> outcomes) {}
 
@@ -101,6 +103,7 @@ final class BatchWriter {
         isInBackground = isMoreComing
                 && isWorthwhile()
                 && wanted.stream().noneMatch(one -> one.candidate().isOfSystem());
+        measured++;
         log.expect(wanted);
         written = new Batch(wanted, due, commit(wanted, isInBackground ? background : Runnable::run));
         if (!isInBackground) {
@@ -113,7 +116,7 @@ final class BatchWriter {
      * written as one of all: that pays only where building all takes longer.
      */
     private boolean isWorthwhile() {
-        return writing < (isInBackground ? 2 * building : building);
+        return measured < NEWEST || writing < (isInBackground ? 2 * building : building);
     }
 
     private CompletableFuture<List<CommitOutcome>> commit(List<Built> batch, Executor executor) {

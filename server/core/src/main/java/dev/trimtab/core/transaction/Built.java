@@ -3,6 +3,7 @@ package dev.trimtab.core.transaction;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Instant;
@@ -34,7 +35,16 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload) imple
 
     /** Whether it takes long to write, too. */
     boolean isLarge() {
-        return payload.length > SMALL_BYTES_MAX;
+        return bytes() > SMALL_BYTES_MAX;
+    }
+
+    /** About what it takes in the log, with its records. */
+    long bytes() {
+        long bytes = payload.length;
+        for (RecordChange change : pending().command().records()) {
+            bytes += change.value().map(value -> value.length).orElse(0);
+        }
+        return bytes;
     }
 
     /** Tells the caller what the store has answered. */

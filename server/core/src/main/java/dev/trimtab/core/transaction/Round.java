@@ -57,13 +57,27 @@ final class Round {
      * @return ends the work when it is cancelled
      * @throws OutOfMemoryError when the system has no thread left; the round is as it was
      */
-    synchronized Future<?> add(Collection<Pending> more, ExecutorService threads) {
-        Future<?> thread = threads.submit(this::run);
+    Future<?> add(Collection<Pending> more, ExecutorService threads) {
+        expect(more);
+        try {
+            return threads.submit(this::run); // without the lock, which that thread needs first
+        } catch (OutOfMemoryError e) {
+            dropExpected();
+            throw e;
+        }
+    }
+
+    private synchronized void expect(Collection<Pending> more) {
         commands.addAll(more);
         size += more.size();
         begun = System.nanoTime();
         over = false;
-        return thread;
+    }
+
+    private synchronized void dropExpected() {
+        size -= commands.size();
+        commands.clear();
+        over = true;
     }
 
     /** Whether all of its commands are built, so that further ones can be added. */
@@ -131,7 +145,7 @@ final class Round {
     private void stack(Built one) {
         one.candidate().stack();
         octets += one.candidate().octets();
-        bytes += one.payload().length;
+        bytes += one.bytes();
         built.add(one);
     }
 
