@@ -32,14 +32,22 @@ final class Observation {
     private final Targets targets;
     private final StateReport report;
     private final InstantSource clock;
+    private final InitialSync initialSync;
     private long session;
 
-    Observation(TargetId target, LoadedModel model, Targets targets, StateReport report, InstantSource clock) {
+    Observation(
+            TargetId target,
+            LoadedModel model,
+            Targets targets,
+            StateReport report,
+            InstantSource clock,
+            InitialSync initialSync) {
         this.target = target;
         this.model = model;
         this.targets = targets;
         this.report = report;
         this.clock = clock;
+        this.initialSync = initialSync;
     }
 
     /** Begins with a session that it has not seen. */
@@ -47,14 +55,23 @@ final class Observation {
         long now = backend.session();
         if (now != session && now != 0) {
             Thread.ofVirtual().name("trimtab-observe-" + target).start(() -> observe(backend, now));
+            Thread.ofVirtual().name("trimtab-subscribe-" + target).start(() -> followState(backend, now));
         }
         session = now;
     }
 
-    private void observe(Backend backend, long now) {
-        if (hasState(model.root())) {
-            new Following(backend, now, Path.ROOT, () -> new Reported(target, model, targets, clock)).begin();
+    private void followState(Backend backend, long now) {
+        try {
+            if (hasState(model.root())) {
+                initialSync.awaitEnd();
+                new Following(backend, now, Path.ROOT, () -> new Reported(target, model, targets, clock)).begin();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+    }
+
+    private void observe(Backend backend, long now) {
         try {
             // A session outlasts a wrong password, and a backend that is still starting.
             Duration pause = PAUSE_FIRST;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ public final class Southbound implements AutoCloseable {
     private final Results results;
     private final StateReports reports;
     private final Holdings holdings;
+    private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
     private final Map<TargetId, DriftWatch> watches = new ConcurrentHashMap<>();
     private volatile Adoption adoption = (target, _, _) -> {
@@ -80,15 +82,15 @@ public final class Southbound implements AutoCloseable {
         reports.start();
         seen = targets.feed().last(); // before any reconciler reads a tree, so that none misses a change
         dispatcher.start();
+        initialSync.begin(configured().filter(this::drives).toList());
         targets.onSettings(this::follow);
-        followAll();
+        configured().forEach(this::follow);
     }
 
-    private void followAll() {
-        targets.all().stream()
+    private Stream<TargetId> configured() {
+        return targets.all().stream()
                 .map(view -> view.snapshot().target())
-                .filter(target -> targets.settings(target).isPresent())
-                .forEach(this::follow);
+                .filter(target -> targets.settings(target).isPresent());
     }
 
     /** The configurations of which backends may hold something. Known when the transaction service has started. */
@@ -219,7 +221,7 @@ public final class Southbound implements AutoCloseable {
                     watches.put(target, watch);
                     Thread.ofVirtual().name("trimtab-drift-" + target).start(watch);
                     try {
-                        new Reconciler(context, backend, backlog, term, watch::applied).run();
+                        new Reconciler(context, backend, backlog, term, () -> applied(target, watch)).run();
                     } finally {
                         watch.end();
                         watches.remove(target, watch);
@@ -240,12 +242,17 @@ public final class Southbound implements AutoCloseable {
         }
     }
 
+    private void applied(TargetId target, DriftWatch watch) {
+        initialSync.confirmed(target);
+        watch.applied();
+    }
+
     /** A connection whose news wake the reconciler, and have the backend looked at. */
     private Backend connect(Reconciler.Context context, Backlog backlog) {
         TargetId target = context.settings().target();
         var backend = new AtomicReference<Backend>();
         var observation = targets.find(target)
-                .map(view -> new Observation(target, view.model(), targets, context.report(), clock));
+                .map(view -> new Observation(target, view.model(), targets, context.report(), clock, initialSync));
         Runnable onSession = () -> {
             backlog.signal();
             Optional.ofNullable(watches.get(target)).ifPresent(DriftWatch::connected);
