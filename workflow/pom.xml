@@ -12,6 +12,11 @@
   <artifactId>trimtab-workflow</artifactId>
   <name>Trimtab: workflow engine</name>
 
+  <properties>
+    <!-- Tests read it, so they run again when it changes. -->
+    <maven.build.cache.input.1>library</maven.build.cache.input.1>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -12,6 +12,11 @@
   <artifactId>trimtab-adapter-kit</artifactId>
   <name>Trimtab: adapter kit</name>
 
+  <properties>
+    <!-- Tests read it, so they run again when it changes. -->
+    <maven.build.cache.input.1>../../docs/how-to/add-an-adapter.md</maven.build.cache.input.1>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>

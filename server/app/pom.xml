@@ -15,6 +15,8 @@
   <properties>
     <!-- Many of its tests wait for elections and other processes. -->
     <test.forks>3</test.forks>
+    <!-- Tests read it, so they run again when it changes. -->
+    <maven.build.cache.input.1>../../docs/rest.md</maven.build.cache.input.1>
   </properties>
 
   <dependencies>

@@ -12,6 +12,11 @@
   <artifactId>trimtab-conformance-test</artifactId>
   <name>Trimtab: conformance tests</name>
 
+  <properties>
+    <!-- Tests read it, so they run again when it changes. -->
+    <maven.build.cache.input.1>../../README.md</maven.build.cache.input.1>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>

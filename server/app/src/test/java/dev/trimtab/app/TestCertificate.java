@@ -59,6 +59,9 @@ public record TestCertificate(Path certificate, Path key) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC")); // it runs for less than a second
+        for (String setting : List.of("keyPbeIterationCount", "certPbeIterationCount", "macIterationCount")) {
+            command.add("-J-Dkeystore.pkcs12." + setting + "=1"); // the password protects nothing
+        }
         command.addAll(List.of(arguments));
         command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString(), "-storepass", PASSWORD));
         Process process = new ProcessBuilder(command)

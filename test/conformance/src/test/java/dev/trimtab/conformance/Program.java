@@ -67,35 +67,19 @@ record Program(List<String> command, Map<String, String> environment) {
         return installed(name, name);
     }
 
-    /** A jar of this project, run by the JDK of the test. The first run leaves an archive of its classes, and the others start sooner. */
+    /** A jar of this project, run by the JDK of the test. It starts sooner where {@code ./trimtab build} has made a cache for it. */
     static Program jar(String path) {
-        String java = System.getProperty("java.home") + "/bin/java";
-        Path jar = HOME.resolve(path);
-        Path archive = Path.of(jar + ".jsa");
-        removeIfOlder(archive, jar); // the JVM would neither use nor replace it
         return new Program(
                 List.of(
-                        java,
+                        System.getProperty("java.home") + "/bin/java",
                         "--sun-misc-unsafe-memory-access=allow", // as ./trimtab does
                         "-XX:TieredStopAtLevel=1",
                         "-Xmx512m",
-                        "-Xlog:cds=error",
-                        "-XX:+AutoCreateSharedArchive",
-                        "-XX:SharedArchiveFile=" + archive,
+                        "-Xlog:disable", // a cache that is missing or outdated is not used, and that is no failure
+                        "-XX:AOTCache=" + HOME.resolve(path.replace(".jar", ".aot")),
                         "-jar",
-                        jar.toString()),
+                        HOME.resolve(path).toString()),
                 Map.of());
-    }
-
-    private static void removeIfOlder(Path made, Path source) {
-        try {
-            if (Files.exists(made)
-                    && Files.getLastModifiedTime(made).compareTo(Files.getLastModifiedTime(source)) < 0) {
-                Files.deleteIfExists(made);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** The same program with further first arguments. */

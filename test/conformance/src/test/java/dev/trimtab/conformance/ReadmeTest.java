@@ -62,7 +62,13 @@ class ReadmeTest {
                 .replace("127.0.0.1:9339", "127.0.0.1:" + server.gnmiPort())
                 .replace("PASSWORD", server.password())
                 .replace("./trimtab login", "./trimtab login --server http://127.0.0.1:" + server.restPort())
-                .replace("./trimtab", "\"$JAVA\" -XX:TieredStopAtLevel=1 -jar cli/target/trimtab-cli.jar")
+                .replace(
+                        "./trimtab",
+                        "'"
+                                + String.join(
+                                        "' '",
+                                        Program.jar("cli/target/trimtab-cli.jar")
+                                                .command()) + "'")
                 .replace("curl ", "curl --silent --show-error --fail ");
         return atServer.contains(" subscribe ") ? "timeout 3 " + atServer : atServer;
     }
@@ -76,8 +82,6 @@ class ReadmeTest {
                         tools + ":" + System.getenv("PATH"),
                         "HOME_FOLDER",
                         Program.HOME.toString(),
-                        "JAVA",
-                        System.getProperty("java.home") + "/bin/java",
                         "TRIMTAB_SESSION",
                         folder.resolve("session.json").toString()));
     }

@@ -36,6 +36,7 @@ final class EditedTree {
     private static final int NODES_MAX = 250;
 
     private final Judge judge;
+    private final TreeGenerator ofModel;
     private final DataTree tree;
     private Document document;
     private ConstraintIndexes indexes = ConstraintIndexes.UNKNOWN;
@@ -43,6 +44,7 @@ final class EditedTree {
 
     EditedTree(Judge judge, long seed) {
         this.judge = judge;
+        this.ofModel = new TreeGenerator(judge.model(), new Dice(seed), 0);
         this.tree = judge.model().newTree();
         this.document = Document.empty(judge.model());
         begin(seed);
@@ -64,7 +66,7 @@ final class EditedTree {
     private void begin(long seed) {
         var dice = new Dice(seed);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            var generator = new TreeGenerator(judge.model(), dice, 0);
+            var generator = ofModel.with(dice);
             Document start = generator.document(SIZE);
             if (new Repair(judge.validator(), generator, dice).repair(start)) {
                 Instance root = Instance.root(judge.model());
@@ -79,7 +81,7 @@ final class EditedTree {
     }
 
     private void check(long seed) {
-        var change = new RandomChange(document, new Dice(seed));
+        var change = new RandomChange(document, ofModel, new Dice(seed));
         DataTreeCandidate candidate = prepare(change::apply);
         NormalizedNode after =
                 candidate == null ? null : candidate.getRootNode().dataAfter();

@@ -28,10 +28,10 @@ public final class RandomChange {
     private final List<String> told = new ArrayList<>();
 
     /** @param before what the tree holds */
-    public RandomChange(Document before, Dice dice) {
+    public RandomChange(Document before, TreeGenerator ofModel, Dice dice) {
         this.model = before.model();
         this.dice = dice;
-        this.generator = new TreeGenerator(model, dice, DANGLING_PERCENT);
+        this.generator = ofModel.with(dice).withDangling(DANGLING_PERCENT);
         this.working = before.copy();
     }
 

@@ -46,6 +46,11 @@ public final class TreeGenerator {
         return new TreeGenerator(model, nodes, other, danglingPercent);
     }
 
+    /** The same with another share of references that do not look for a target. */
+    TreeGenerator withDangling(int percent) {
+        return new TreeGenerator(model, nodes, dice, percent);
+    }
+
     /** The configuration nodes at or below {@code node}, but for keys and the root. */
     private static Stream<SchemaNode> below(SchemaNode node) {
         return node.children().stream()

@@ -1,0 +1,28 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Only test/run switches the cache on, and it saves only the tests; docs/how-to/run-the-tests.md. -->
+<cache xmlns="http://maven.apache.org/BUILD-CACHE-CONFIG/1.2.0">
+  <configuration>
+    <hashAlgorithm>SHA-256</hashAlgorithm>
+    <attachedOutputs>
+      <dirNames>
+        <dirName>surefire-reports</dirName>
+      </dirNames>
+    </attachedOutputs>
+  </configuration>
+  <input>
+    <global>
+      <glob>*</glob>
+      <includes>
+        <include>src</include>
+      </includes>
+    </global>
+  </input>
+  <executionControl>
+    <runAlways>
+      <plugins>
+        <!-- Other modules are to see the jar in target/, not its copy in the cache. -->
+        <plugin artifactId="maven-jar-plugin"/>
+      </plugins>
+    </runAlways>
+  </executionControl>
+</cache>
