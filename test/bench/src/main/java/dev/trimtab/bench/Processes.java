@@ -30,12 +30,36 @@ final class Processes {
     private Processes() {}
 
     /** With the collector's goal that {@code ./trimtab up} sets. */
-    static ServerProcess server(Path folder) {
+    static ServerProcess server(Path folder, String... options) {
+        return ServerProcess.start(serverCommand(options), folder, Map.of());
+    }
+
+    /** Makes the cache that {@code ./trimtab build} makes, from a start on an empty folder; gives the option that uses it. */
+    static String quickStart(Path folder) {
+        String recording = "-XX:AOTConfiguration=" + folder.resolve("recording").toAbsolutePath();
+        String cache = "-XX:AOTCache=" + folder.resolve("cache").toAbsolutePath();
+        server(folder, "-XX:AOTMode=record", recording).close();
+        try {
+            Process maker = new ProcessBuilder(serverCommand("-XX:AOTMode=create", recording, cache))
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            if (maker.onExit().join().exitValue() != 0) {
+                throw new IllegalStateException("the cache for quick starts was not made");
+            }
+            return cache;
+        } catch (IOException e) {
+            throw new UncheckedIOException("the cache for quick starts cannot be made", e);
+        }
+    }
+
+    private static List<String> serverCommand(String... options) {
         List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx4g", "-XX:MaxGCPauseMillis=20"));
         command.addAll(QUIET);
         command.addAll(opens());
+        command.addAll(List.of(options));
         command.addAll(List.of("-cp", CLASS_PATH, "dev.trimtab.app.Main"));
-        return ServerProcess.start(command, folder, Map.of());
+        return command;
     }
 
     /** What the server's own jar opens to the libraries that need it; {@code java -cp} does not read it from the manifest. */

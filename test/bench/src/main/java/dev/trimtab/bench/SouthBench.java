@@ -33,7 +33,11 @@ final class SouthBench {
             show.accept(calls("south.call.reports", true));
         }
         if (isAsked.test("south.restart")) {
-            show.accept(restart());
+            show.accept(restart("south.restart"));
+        }
+        if (isAsked.test("south.restart.built")) {
+            String cache = Processes.quickStart(folder.resolve("south.cache"));
+            show.accept(restart("south.restart.built", cache, "-XX:AOTMode=on")); // fails rather than starts without it
         }
         if (isAsked.test("south.adapter")) {
             new AdapterBench(folder.resolve("south.adapter")).run(show);
@@ -77,8 +81,8 @@ final class SouthBench {
     }
 
     /** From the start of the server's process until each target's backend has got its whole configuration again. */
-    private Row restart() {
-        Path data = folder.resolve("south.restart");
+    private Row restart(String name, String... options) {
+        Path data = folder.resolve(name);
         try (var backend = new Receiver(false)) {
             try (ServerProcess server = Processes.server(data);
                     var client = new Client(server)) {
@@ -86,11 +90,11 @@ final class SouthBench {
             }
             backend.clear();
             long start = System.nanoTime();
-            try (ServerProcess _ = Processes.server(data)) {
+            try (ServerProcess _ = Processes.server(data, options)) {
                 backend.awaitTargets(TARGETS);
                 double seconds = Duration.ofNanos(System.nanoTime() - start).toMillis() / 1e3;
                 return new Row(
-                        "south.restart",
+                        name,
                         TARGETS + " targets",
                         seconds,
                         "s",
