@@ -17,12 +17,4 @@
       </includes>
     </global>
   </input>
-  <executionControl>
-    <runAlways>
-      <plugins>
-        <!-- Other modules are to see the jar in target/, not its copy in the cache. -->
-        <plugin artifactId="maven-jar-plugin"/>
-      </plugins>
-    </runAlways>
-  </executionControl>
 </cache>
