@@ -16,5 +16,11 @@
         <include>src</include>
       </includes>
     </global>
+    <plugins>
+      <!-- Tests are told where the checkout is; that does not make all of it their input. -->
+      <plugin artifactId="maven-surefire-plugin">
+        <dirScan mode="skip"/>
+      </plugin>
+    </plugins>
   </input>
 </cache>
