@@ -69,17 +69,20 @@ record Program(List<String> command, Map<String, String> environment) {
 
     /** A jar of this project, run by the JDK of the test. It starts sooner where {@code ./trimtab build} has made a cache for it. */
     static Program jar(String path) {
-        return new Program(
+        Path jar = HOME.resolve(path);
+        Path cache = HOME.resolve(path.replace(".jar", ".aot"));
+        var java = new Program(
                 List.of(
                         System.getProperty("java.home") + "/bin/java",
                         "--sun-misc-unsafe-memory-access=allow", // as ./trimtab does
                         "-XX:TieredStopAtLevel=1",
-                        "-Xmx512m",
-                        "-Xlog:disable", // a cache that is missing or outdated is not used, and that is no failure
-                        "-XX:AOTCache=" + HOME.resolve(path.replace(".jar", ".aot")),
-                        "-jar",
-                        HOME.resolve(path).toString()),
+                        "-Xmx512m"),
                 Map.of());
+        // The JVM does not notice that a cache is older than its jar: it would run the old classes.
+        if (cache.toFile().lastModified() > jar.toFile().lastModified()) {
+            java = java.with("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off");
+        }
+        return java.with("-jar", jar.toString());
     }
 
     /** The same program with further first arguments. */

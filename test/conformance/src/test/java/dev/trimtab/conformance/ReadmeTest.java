@@ -58,17 +58,12 @@ class ReadmeTest {
 
     /** The command at this server's ports instead of the default ones, and without a build. */
     private static String bound(String command, ServerProcess server) {
+        Program cli = Program.jar("cli/target/trimtab-cli.jar");
         String atServer = command.replace("127.0.0.1:8080", "127.0.0.1:" + server.restPort())
                 .replace("127.0.0.1:9339", "127.0.0.1:" + server.gnmiPort())
                 .replace("PASSWORD", server.password())
                 .replace("./trimtab login", "./trimtab login --server http://127.0.0.1:" + server.restPort())
-                .replace(
-                        "./trimtab",
-                        "'"
-                                + String.join(
-                                        "' '",
-                                        Program.jar("cli/target/trimtab-cli.jar")
-                                                .command()) + "'")
+                .replace("./trimtab", "'" + String.join("' '", cli.command()) + "'")
                 .replace("curl ", "curl --silent --show-error --fail ");
         return atServer.contains(" subscribe ") ? "timeout 3 " + atServer : atServer;
     }
