@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimtab.core.encryption.DataKey;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,7 +25,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 
 /** A backup on disk, to be unpacked into a data folder that no server uses. */
 public final class BackupFile {
@@ -122,9 +126,26 @@ public final class BackupFile {
             }
             checkContent(zip, entry);
         }
+        if (!entries.stream().map(ZipEntry::getName).toList().equals(namesBeforeContents())) {
+            throw new IOException("the backup " + file + " is damaged: the names of its files do not agree");
+        }
     }
 
-    private static byte[] content(ZipFile zip, ZipEntry entry, int length) throws IOException {
+    /** A ZIP file has each name twice, before the content and in the directory at its end. No checksum covers either. */
+    private List<String> namesBeforeContents() throws IOException {
+        List<String> names = new ArrayList<>();
+        try (var in = new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                names.add(entry.getName());
+            }
+        } catch (ZipException | EOFException | IllegalArgumentException e) {
+            throw new IOException("the backup " + file + " is damaged: " + e.getMessage(), e);
+        }
+        return names;
+    }
+
+    private byte[] content(ZipFile zip, ZipEntry entry, int length) throws IOException {
+        checkContent(zip, entry);
         try (InputStream in = zip.getInputStream(entry)) {
             return in.readNBytes(length + 1);
         }

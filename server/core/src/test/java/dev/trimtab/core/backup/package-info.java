@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.core.backup;
+
+import org.jspecify.annotations.NullMarked;
