@@ -207,7 +207,7 @@ final class BatchWriter {
             for (int i = 0; i < outcomes.size(); i++) {
                 batch.get(i).answer(outcomes.get(i));
             }
-            return isExpected && outcomes.stream().allMatch(CommitOutcome.Committed.class::isInstance);
+            return isExpected && areCommitted(outcomes);
         } catch (CompletionException e) {
             if (batch.size() > 1 && isTooMuch(e.getCause())) {
                 return batch.stream()
@@ -224,14 +224,22 @@ final class BatchWriter {
         }
     }
 
+    private static boolean areCommitted(List<CommitOutcome> outcomes) {
+        return outcomes.stream().allMatch(CommitOutcome.Committed.class::isInstance);
+    }
+
     /** Whether the proposals are too large together, and perhaps not each. */
     private static boolean isTooMuch(@Nullable Throwable refusal) {
         return refusal instanceof FailureException e
                 && (e.failure() instanceof Failure.Malformed || e.failure() instanceof Failure.Throttled);
     }
 
-    /** Answers what is still being written when its outcome is known, without showing it. */
-    void close() {
+    /**
+     * Answers what is still being written when its outcome is known, without showing it.
+     *
+     * @param stopped the answer to commands that would have to be built again
+     */
+    void close(FailureException stopped) {
         Batch batch = written;
         if (batch != null) {
             written = null;
@@ -243,7 +251,11 @@ final class BatchWriter {
                 } else {
                     batch.built().forEach(one -> one.fail(failure));
                 }
-                batch.replies().forEach(Reply::give);
+                if (failure == null && areCommitted(outcomes)) {
+                    batch.replies().forEach(Reply::give);
+                } else {
+                    batch.replies().forEach(reply -> reply.pending().result().completeExceptionally(stopped));
+                }
             });
         }
     }

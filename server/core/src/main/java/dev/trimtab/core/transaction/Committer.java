@@ -182,7 +182,7 @@ final class Committer {
 
     /** Answers everybody who still waits. */
     void close(FailureException failure) {
-        batches.close();
+        batches.close(failure);
         fail(aside.stream().map(Aside::pending).toList(), failure);
         for (Written one : written) {
             var _ = one.outcome().whenComplete((_, _) -> answer(one));

@@ -3,6 +3,7 @@ package dev.trimtab.core.transaction;
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.CommitOutcome;
@@ -152,6 +153,22 @@ class PipelineTest {
         Pending order = commitWhileThePenIsWritten(ORDER_PEN);
 
         assertThat(((FailureException) order.result().exceptionNow()).failure()).isInstanceOf(Failure.Invalid.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void atAStopNothingToChangeIsAnsweredOnlyIfTheSameChangeIsWritten(boolean refused) {
+        isWritingRefused = refused;
+        Operation price = update(SHOP, "/item[name=pen]/price", "1");
+        Pending same = pending(price);
+        later.offer(pending(ORDER_PEN));
+        committer.commit(List.of(pending(price), same), later);
+
+        committer.close(new Failure.Unavailable("the server", Duration.ofSeconds(1)).asException());
+        isNextBuilt.countDown();
+
+        await().until(same.result()::isDone);
+        assertThat(same.result().isCompletedExceptionally()).isEqualTo(refused);
     }
 
     @ParameterizedTest
