@@ -22,6 +22,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 
 /**
  * What targets were like, for those who may read them now: what is hidden from somebody now was never there. Thread-safe.
@@ -40,8 +42,12 @@ import java.util.OptionalLong;
 public final class PastService {
     /** Most leaves of one answer. */
     static final int LEAVES_MAX = 500_000;
-    /** Most changes of the target that are looked at for one answer. */
-    private static final int LOOKED_AT_MAX = 100_000;
+    /** Most changes of the target that are looked at for a blame. */
+    private static final int BLAMED_MAX = 100_000;
+    /** Going back further than this many changes keeps a processor busy for seconds, so only one caller may do it at a time. */
+    private static final int FAR_BACK = 100_000;
+
+    private static final Duration FAR_BACK_RETRY = Duration.ofSeconds(5);
 
     /** Most changes of the target that are looked at for what somebody has seen. */
     private static final int SEEN_MAX = 200;
@@ -49,8 +55,15 @@ public final class PastService {
     private final ConfigStore store;
     private final Models models;
     private final ReadService reads;
+    private final int farBack;
+    private final Semaphore farReader = new Semaphore(1);
 
     public PastService(ConfigStore store, Models models, ReadService reads) {
+        this(store, models, reads, FAR_BACK);
+    }
+
+    PastService(ConfigStore store, Models models, ReadService reads, int farBack) {
+        this.farBack = farBack;
         this.store = store;
         this.models = models;
         this.reads = reads;
@@ -60,7 +73,8 @@ public final class PastService {
      * A target's configuration as it was at a revision.
      *
      * @throws FailureException with {@code NotFound} if there is no such target or revision, or the log no longer has it; with {@code
-     *     FailedPrecondition} if the model that the target had is no longer served
+     *     FailedPrecondition} if the model that the target had is no longer served; with {@code Throttled} if the revision is more than
+     *     {@value #FAR_BACK} changes ago and somebody else is reading such a one
      */
     public VisibleTarget read(Principal principal, TargetId target, Revision revision) {
         return before(reads.read(principal, Action.READ, target), revision);
@@ -128,7 +142,7 @@ public final class PastService {
         List<Transaction> transactions = new ArrayList<>();
         Instant before = present.view().snapshot().time();
         var log = Backwards.of(store, target, present.view().snapshot().transaction() + 1);
-        for (int looked = 0; looked < LOOKED_AT_MAX && !search.isDone() && log.hasNext(); looked++) {
+        for (int looked = 0; looked < BLAMED_MAX && !search.isDone() && log.hasNext(); looked++) {
             Transaction transaction = log.next();
             TargetChange change = change(transaction, target);
             before = transaction.time();
@@ -199,9 +213,25 @@ public final class PastService {
         if (revision.compareTo(present.revision()) > 0) {
             throw notFound(target, revision, "the newest is " + present.revision());
         }
-        if (present.revision().value() - revision.value() > LOOKED_AT_MAX) {
-            throw notFound(target, revision, "it is more than " + LOOKED_AT_MAX + " changes ago");
+        if (present.revision().value() - revision.value() <= farBack) {
+            return undoDownTo(present, revision);
         }
+        if (!farReader.tryAcquire()) {
+            throw new Failure.Throttled(
+                            "revision " + revision + " of target " + target + " is more than " + farBack
+                                    + " changes ago, and the server reads only one such revision at a time",
+                            FAR_BACK_RETRY)
+                    .asException();
+        }
+        try {
+            return undoDownTo(present, revision);
+        } finally {
+            farReader.release();
+        }
+    }
+
+    private TargetSnapshot undoDownTo(TargetSnapshot present, Revision revision) {
+        TargetId target = present.target();
         var configuration = new PastConfiguration(present.served(), present.intended());
         Revision reached = present.revision();
         var log = Backwards.of(store, target, present.transaction() + 1);

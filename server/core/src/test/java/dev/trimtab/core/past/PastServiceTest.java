@@ -3,14 +3,17 @@ package dev.trimtab.core.past;
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.common.reflect.Reflection;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.transaction.Backwards;
 import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TestModels;
@@ -26,10 +29,12 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,6 +152,32 @@ class PastServiceTest {
     @Test
     void revisionThatNeverWasIsNotFound() {
         assertThat(failure(ADMIN, 10)).isEqualTo(new Failure.NotFound("target t has no revision 10: the newest is 9"));
+    }
+
+    @Test
+    void onlyOneCallerAtATimeGoesFarBack() {
+        Queue<Runnable> meanwhile = new ArrayDeque<>();
+        var bounded = new PastService(storeThatRunsFirst(meanwhile), server.models(), reads, 3);
+        meanwhile.add(() -> {
+            assertThat(json(bounded.read(ADMIN, TARGET, new Revision(6)))).isEqualTo(configurations.get(6));
+            assertThatExceptionOfType(FailureException.class)
+                    .isThrownBy(() -> bounded.read(ADMIN, TARGET, new Revision(5)))
+                    .withMessageContaining("revision 5 of target t is more than 3 changes ago")
+                    .matches(refusal -> refusal.failure() instanceof Failure.Throttled);
+        });
+
+        assertThat(json(bounded.read(ADMIN, TARGET, new Revision(1)))).isEqualTo(configurations.get(1));
+
+        assertThat(meanwhile).isEmpty();
+        assertThat(json(bounded.read(ADMIN, TARGET, new Revision(5)))).isEqualTo(configurations.get(5));
+    }
+
+    /** The server's store, which runs the next of the actions before it answers a call. */
+    private ConfigStore storeThatRunsFirst(Queue<Runnable> actions) {
+        return Reflection.newProxy(ConfigStore.class, (_, method, arguments) -> {
+            Optional.ofNullable(actions.poll()).ifPresent(Runnable::run);
+            return method.invoke(server.store(), arguments);
+        });
     }
 
     private Failure failure(Principal principal, long revision) {
