@@ -14,7 +14,7 @@ export type Status = Exclude<TargetResult['status'], undefined>;
 export class Transactions {
   private readonly http = inject(Http);
 
-  list(query: QueryOf<'/api/v1/transactions', 'get'> = {}, signal?: AbortSignal): Promise<{ transactions: Transaction[]; next?: number }> {
+  list(query: QueryOf<'/api/v1/transactions', 'get'> = {}, signal?: AbortSignal): Promise<{ transactions: Transaction[]; next?: number; oldest?: { time: string } }> {
     return this.http.get(url('/api/v1/transactions'), query, signal);
   }
 

@@ -5,6 +5,7 @@ import { Transaction, Transactions } from '../../api/transactions';
 import { Place } from '../../frame/place';
 import { named } from '../../model/objects';
 import { parsePath } from '../../model/path';
+import { Ago } from '../../ui/ago';
 import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';
 import { PERIODS, sinceDays } from '../../ui/periods';
@@ -15,7 +16,7 @@ import { HistoryEntry } from './history-entry';
 /** What was committed, the newest first: everything, or what concerns a target, an object, a person, a time. */
 @Component({
   selector: 'tt-history',
-  imports: [Crumbs, Empty, HistoryEntry, ProblemNote],
+  imports: [Ago, Crumbs, Empty, HistoryEntry, ProblemNote],
   templateUrl: './history.html',
   styleUrl: './history.scss',
 })

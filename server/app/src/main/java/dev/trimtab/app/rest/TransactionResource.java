@@ -62,6 +62,10 @@ final class TransactionResource {
         ArrayNode transactions = body.putArray("transactions");
         page.entries().forEach(entry -> transactions.add(json.entry(entry, false)));
         page.next().ifPresent(next -> body.put("next", next));
+        page.oldest()
+                .ifPresent(oldest -> body.putObject("oldest")
+                        .put("transaction", oldest.index())
+                        .put("time", oldest.time().toString()));
         ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
     }
 

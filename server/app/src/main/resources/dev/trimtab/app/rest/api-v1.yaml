@@ -834,7 +834,7 @@ paths:
         - name: limit
           in: query
           description: How many at most.
-          schema: {type: integer, minimum: 1, maximum: 1000, default: 50}
+          schema: {type: integer, minimum: 1, maximum: 500, default: 50}
         - name: before
           in: query
           description: Only transactions before this one; `next` of the page before.
@@ -857,7 +857,7 @@ paths:
           schema: {type: string, format: date-time}
         - name: until
           in: query
-          description: Only those before this time.
+          description: Only those of this time or earlier.
           schema: {type: string, format: date-time}
       responses:
         <<: *read
@@ -872,6 +872,14 @@ paths:
                 properties:
                   transactions: {type: array, items: {$ref: '#/components/schemas/Transaction'}}
                   next: {type: integer, format: int64, description: The `before` of the next page; left out on the last.}
+                  oldest:
+                    title: OldestTransaction
+                    description: The oldest transaction that is kept. It is on the last page if older ones that you asked for may have been deleted.
+                    type: object
+                    required: [transaction, time]
+                    properties:
+                      transaction: {type: integer, format: int64}
+                      time: {type: string, format: date-time}
     post:
       operationId: commitTransaction
       tags: [transactions]

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.app.rest.RestFixture.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,22 @@ final class DeletedHistoryTest {
         assertThat(since.json().get("transactions")).hasSize(3);
         assertThat(rest.get("/api/v1/transactions?target=acme").json().get("transactions"))
                 .hasSize(3);
+    }
+
+    @Test
+    void lastPageSaysWhereTheHistoryBeginsIfWhatWasAskedForIsOlder() {
+        var sixth = rest.get("/api/v1/transactions/6").json();
+
+        for (String query : List.of("", "?before=6", "?until=2000-01-01T00:00:00Z", "?target=system")) {
+            var oldest = rest.get("/api/v1/transactions" + query).json().path("oldest");
+            assertThat(oldest.path("transaction").asLong()).as(query).isEqualTo(6);
+            assertThat(oldest.path("time")).as(query).isEqualTo(sixth.path("time"));
+        }
+        for (String query : List.of("?limit=1", "?since=2100-01-01T00:00:00Z")) {
+            assertThat(rest.get("/api/v1/transactions" + query).json().has("oldest"))
+                    .as(query)
+                    .isFalse();
+        }
     }
 
     @Test

@@ -25,6 +25,12 @@ public final class History {
     /** Most transactions that are looked at for one page. */
     private static final int LOOKED_AT_MAX = 5000;
 
+    /**
+     * How far the times in the log may be out of order. A transaction gets its time before it is written, small ones overtake a large one, and
+     * clocks are corrected.
+     */
+    private static final long DISORDER_SECONDS_MAX = 60;
+
     private static final String HIDDEN = "the reason is shown to those who may read all of the target";
 
     private final ConfigStore store;
@@ -54,12 +60,16 @@ public final class History {
      * Some transactions, the newest first.
      *
      * @param next index below which the next page begins; empty on the last page
+     * @param oldest on the last page, if older transactions that were asked for may have been deleted
      */
-    public record Page(List<Entry> entries, OptionalLong next) {
+    public record Page(List<Entry> entries, OptionalLong next, Optional<Oldest> oldest) {
         public Page {
             entries = List.copyOf(entries);
         }
     }
+
+    /** The oldest transaction that is kept. */
+    public record Oldest(long index, Instant time) {}
 
     /**
      * Transactions that changed something {@code principal} may see, the newest first. A page may have fewer than {@code max}, even none,
@@ -74,19 +84,32 @@ public final class History {
         Backwards log = backwards(filter, before);
         for (int looked = 1; log.hasNext(); looked++) {
             Transaction transaction = log.next();
-            if (transaction.time().isBefore(filter.since())) {
+            if (isWellBefore(transaction.time(), filter.since())) {
                 break;
             }
-            if (filter.isBy(transaction)) {
+            if (filter.matchesPrincipalAndTime(transaction)) {
                 visible(principal, transaction)
                         .filter(entry -> concerns(entry, filter, below))
                         .ifPresent(entries::add);
             }
             if ((entries.size() == max || looked == LOOKED_AT_MAX) && log.hasNext()) {
-                return new Page(entries, OptionalLong.of(transaction.index()));
+                return new Page(entries, OptionalLong.of(transaction.index()), Optional.empty());
             }
         }
-        return new Page(entries, OptionalLong.empty());
+        return new Page(
+                entries, OptionalLong.empty(), oldest().filter(oldest -> !isWellBefore(oldest.time(), filter.since())));
+    }
+
+    /** Whether the order of two times is also their order in the log. */
+    private static boolean isWellBefore(Instant time, Instant other) {
+        return other.getEpochSecond() - time.getEpochSecond() > DISORDER_SECONDS_MAX;
+    }
+
+    /** Empty while nothing is deleted. */
+    private Optional<Oldest> oldest() {
+        return store.firstIndex() == 1
+                ? Optional.empty()
+                : store.read(1, 1).stream().findFirst().map(first -> new Oldest(first.index(), time(first)));
     }
 
     private static boolean concerns(Entry entry, HistoryFilter filter, ChangesBelow below) {
@@ -98,7 +121,7 @@ public final class History {
     }
 
     private Backwards backwards(HistoryFilter filter, long before) {
-        long below = Math.min(before, firstAfter(filter.until(), store));
+        long below = Math.min(before, firstWellAfter(filter.until()));
         return filter.target()
                 .map(target -> Backwards.of(store, target, below))
                 .orElseGet(() -> Backwards.of(store, below));
@@ -109,8 +132,8 @@ public final class History {
         return TransactionCodec.time(committed);
     }
 
-    /** Index of the first transaction after a time, or of the next one that will be. Looks at few: the log is in the order of time. */
-    public static long firstAfter(Instant time, ConfigStore store) {
+    /** An index from which on all transactions are after a time. Looks at few: the log is nearly in the order of time. */
+    private long firstWellAfter(Instant time) {
         long after = store.lastIndex() + 1;
         if (time.equals(Instant.MAX)) {
             return after;
@@ -118,7 +141,7 @@ public final class History {
         long first = store.firstIndex();
         while (first < after) {
             long middle = (first + after) >>> 1;
-            if (TransactionCodec.time(store.read(middle, 1).getFirst()).isAfter(time)) {
+            if (isWellBefore(time, time(store.read(middle, 1).getFirst()))) {
                 after = middle;
             } else {
                 first = middle + 1;

@@ -24,7 +24,9 @@ public record HistoryFilter(Optional<TargetId> target, Path path, String princip
         }
     }
 
-    boolean isBy(Transaction transaction) {
-        return principal.isEmpty() || principal.equals(transaction.principal());
+    boolean matchesPrincipalAndTime(Transaction transaction) {
+        return (principal.isEmpty() || principal.equals(transaction.principal()))
+                && !transaction.time().isBefore(since)
+                && !transaction.time().isAfter(until);
     }
 }

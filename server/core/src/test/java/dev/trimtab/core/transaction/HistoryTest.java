@@ -2,6 +2,7 @@ package dev.trimtab.core.transaction;
 
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -10,16 +11,23 @@ import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.Proposal;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +131,19 @@ class HistoryTest {
                 .isEmpty();
     }
 
+    /** Transaction 11 is a large one: it got its time before 9 and 10, and was written after them. */
+    @ParameterizedTest
+    @CsvSource({"1, 9, 12 10 9", "0, 0, 11", "0, 1, 11 9", "2, 2, 10", "4, 9, ''"})
+    void timesAreFoundAlsoWhereTheyAreOutOfOrder(int since, int until, String indexes) {
+        Instant start = Instant.now().plus(Duration.ofDays(1));
+        IntStream.of(1, 2, 0, 3).forEach(second -> repeatLastAt(start.plusSeconds(second)));
+
+        var filter =
+                new HistoryFilter(Optional.empty(), Path.ROOT, "", start.plusSeconds(since), start.plusSeconds(until));
+
+        assertThat(indexes(ADMIN, filter)).isEqualTo(indexes);
+    }
+
     @Test
     void pagesLeadToTheFirstTransactionAndNoFurther() {
         List<Long> seen = new ArrayList<>();
@@ -137,6 +158,17 @@ class HistoryTest {
 
         assertThat(seen).containsExactly(8L, 7L, 6L, 4L, 3L);
         assertThat(pages).isEqualTo(5);
+    }
+
+    /** Writes the newest transaction into the log once more, with another time. */
+    private void repeatLastAt(Instant time) {
+        CommittedTransaction last =
+                server.store().transaction(server.store().lastIndex()).orElseThrow();
+        Transaction decoded = TransactionCodec.decode(last);
+        byte[] payload =
+                TransactionCodec.encode(new Transaction(0, time, "admin", "", IdempotencyKey.NONE, decoded.targets()));
+        var base = new Base(requireNonNull(last.revisions().get(SHOP)), last.id());
+        server.store().commit(List.of(new Proposal(UUID.randomUUID(), Map.of(SHOP, base), Map.of(), payload)));
     }
 
     private static HistoryFilter filter(TargetId target, String path) {
