@@ -25,6 +25,9 @@ import picocli.CommandLine.Parameters;
         description =
                 "Lists what was changed, the newest first; with a number, shows one transaction with all its edits.")
 final class TransactionsCommand implements Callable<Integer> {
+    /** The server looks at 5,000 transactions for a page, so a search ends after some 100,000. */
+    private static final int SHORT_PAGES_MAX = 20;
+
     @Mixin
     private final ServerOptions server;
 
@@ -33,6 +36,9 @@ final class TransactionsCommand implements Callable<Integer> {
 
     @Option(names = "--limit", paramLabel = "COUNT", defaultValue = "20", description = "how many at most; default 20")
     private int limit;
+
+    @Option(names = "--before", paramLabel = "N", description = "only those before this transaction")
+    private String before = "";
 
     @Option(
             names = {"-t", "--target"},
@@ -74,7 +80,8 @@ final class TransactionsCommand implements Callable<Integer> {
                         .body();
                 output.print(one, () -> details(one));
             } else {
-                JsonNode list = new Pages(api, "/api/v1/transactions", "transactions").newest(limit, filters());
+                JsonNode list = new Pages(api, "/api/v1/transactions", "transactions")
+                        .newest(limit, filters(), before, SHORT_PAGES_MAX);
                 output.print(list, () -> table(list));
             }
             return ExitCode.OK;
@@ -90,7 +97,7 @@ final class TransactionsCommand implements Callable<Integer> {
                 "until", until);
     }
 
-    private static List<String> table(JsonNode list) {
+    private List<String> table(JsonNode list) {
         var table = new Table(List.of("index", "time", "who", "targets", "backends", "comment"));
         for (JsonNode each : list.path("transactions")) {
             table.row(List.of(
@@ -101,7 +108,15 @@ final class TransactionsCommand implements Callable<Integer> {
                     String.join(", ", new TreeSet<>(each.path("targets").findValuesAsText("status"))),
                     Plain.of(each.path("comment"))));
         }
-        return table.lines();
+        List<String> lines = new ArrayList<>(table.lines());
+        JsonNode oldest = list.path("oldest");
+        if (!oldest.isMissingNode()) {
+            lines.add("older transactions are deleted: the history begins with transaction "
+                    + Plain.of(oldest.path("transaction")) + " at " + Plain.time(oldest.path("time")));
+        } else if (list.has("next") && list.path("transactions").size() < limit) {
+            lines.add("older transactions were not searched; go on with --before " + Plain.of(list.path("next")));
+        }
+        return lines;
     }
 
     private List<String> details(JsonNode one) {

@@ -385,6 +385,28 @@ class CommandsTest {
     }
 
     @Test
+    void searchOfALongHistoryStopsAndSaysHowToGoOn() {
+        for (int before = 100; before > 0; before--) {
+            server.answer(
+                    "GET /api/v1/transactions?before=" + before + "&limit=20&principal=ann",
+                    200,
+                    "{\"transactions\": [], \"next\": " + (before - 1) + "}");
+        }
+
+        assertThat(place.run("transactions", "--by", "ann", "--before", "100").out())
+                .endsWith("older transactions were not searched; go on with --before 80\n");
+    }
+
+    @Test
+    void listOfTransactionsSaysThatOlderOnesAreDeleted() {
+        server.answer("GET /api/v1/transactions?limit=20", 200, """
+            {"transactions": [], "oldest": {"transaction": 6, "time": "2026-11-21T10:00:00.47Z"}}""");
+
+        assertThat(place.run("transactions").out())
+                .endsWith("deleted: the history begins with transaction 6 at 2026-11-21T10:00:00Z\n");
+    }
+
+    @Test
     void transactionsAreAskedByPathUserAndTime() {
         place.run("transactions", "-t", "acme", "--path", "/site", "--by", "ann", "--since", "2026-11-21T10:00:00Z");
 

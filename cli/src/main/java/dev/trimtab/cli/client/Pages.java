@@ -28,21 +28,32 @@ public final class Pages {
      *
      * @param limit how many at most
      * @param filters parameters of the request that say which; an empty value says nothing
-     * @return the API's document: the entries, and {@code next} when there are older ones
+     * @return the API's document: the entries, and what the last page says besides, such as {@code next} when there are older ones
      */
     public ObjectNode newest(int limit, Map<String, String> filters) {
+        return newest(limit, filters, "", Integer.MAX_VALUE);
+    }
+
+    /**
+     * The same for a search that gives up.
+     *
+     * @param before the entry to begin below; empty for the newest
+     * @param shortPagesMax it ends after this many pages that the server could not fill
+     */
+    public ObjectNode newest(int limit, Map<String, String> filters, String before, int shortPagesMax) {
         ObjectNode all = Json.object();
         ArrayNode entries = all.putArray(member);
-        String before = "";
+        JsonNode page;
+        String next = before;
+        int shortPages = 0;
         do {
-            JsonNode page = api.send(request(Math.min(PAGE, limit - entries.size()), filters, before))
-                    .body();
+            int wanted = Math.min(PAGE, limit - entries.size());
+            page = api.send(request(wanted, filters, next)).body();
             page.path(member).forEach(entries::add);
-            before = page.path("next").asText();
-        } while (!before.isEmpty() && entries.size() < limit);
-        if (!before.isEmpty()) {
-            all.put("next", Long.parseLong(before));
-        }
+            shortPages += page.path(member).size() < wanted ? 1 : 0;
+            next = page.path("next").asText();
+        } while (!next.isEmpty() && entries.size() < limit && shortPages < shortPagesMax);
+        page.properties().forEach(property -> all.putIfAbsent(property.getKey(), property.getValue()));
         return all;
     }
 
