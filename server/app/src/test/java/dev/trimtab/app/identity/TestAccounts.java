@@ -1,15 +1,15 @@
 package dev.trimtab.app.identity;
 
 import dev.trimtab.core.store.ConfigStore;
-import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Set;
 
-/** Users for tests. They share one hash of one password: each hash takes a tenth of a second. */
+/** Users for tests. They share one password, whose hash is the cheapest there is: a real one takes a tenth of a second to check. */
 public final class TestAccounts {
     public static final String PASSWORD = "correct horse";
 
-    private static final Account.Password LOGIN = new Account.Password(PasswordHash.of(PASSWORD, new SecureRandom()));
+    private static final Account.Password LOGIN = new Account.Password(PasswordHash.parse(
+            "$argon2id$v=19$m=8,t=1,p=1$c2l4dGVlbiBieXRlcy4uLg$455F/Q/0V4QgHpuquY8a/sPkc4MTJwOUEWuW/ZpQx7Y"));
 
     private TestAccounts() {}
 

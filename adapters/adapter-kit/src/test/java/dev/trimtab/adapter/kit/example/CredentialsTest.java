@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.example;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -22,19 +23,25 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An adapter with a certificate, which asks for a client's certificate and for a token. */
 @SuppressWarnings("deprecation") // Netty warns of its certificates, which are good for tests only
 class CredentialsTest {
-    private SelfSignedCertificate own = new SelfSignedCertificate("localhost");
-    private final SelfSignedCertificate client = new SelfSignedCertificate("trimtab");
+    // Shared by the tests: a certificate takes a second to make.
+    private static SelfSignedCertificate first;
+    private static SelfSignedCertificate client;
+
+    private SelfSignedCertificate own;
     private final Path credentials;
     private final AdapterServer adapter;
 
     CredentialsTest(@TempDir Path folder) throws Exception {
+        own = requireNonNull(first);
         credentials = Files.createDirectory(folder.resolve("credentials"));
         Files.copy(own.certificate().toPath(), credentials.resolve("tls.crt"));
         Files.copy(own.privateKey().toPath(), credentials.resolve("tls.key"));
@@ -44,11 +51,21 @@ class CredentialsTest {
         adapter = HostsAdapter.start(settings, new FakeSystems(HostsTranslation.RECORD));
     }
 
+    @BeforeAll
+    static void makeCertificates() throws Exception {
+        first = new SelfSignedCertificate("localhost");
+        client = new SelfSignedCertificate("trimtab");
+    }
+
+    @AfterAll
+    static void deleteCertificates() {
+        first.delete();
+        client.delete();
+    }
+
     @AfterEach
     void close() {
         adapter.close();
-        own.delete();
-        client.delete();
     }
 
     @Test
@@ -74,7 +91,6 @@ class CredentialsTest {
 
     @Test
     void renewedCertificateCountsWithTheNextConnectionAndBrokenFilesOpenNoDoor() throws Exception {
-        own.delete();
         own = new SelfSignedCertificate("localhost");
         Files.copy(own.certificate().toPath(), credentials.resolve("tls.crt"), REPLACE_EXISTING);
         Files.copy(own.privateKey().toPath(), credentials.resolve("tls.key"), REPLACE_EXISTING);

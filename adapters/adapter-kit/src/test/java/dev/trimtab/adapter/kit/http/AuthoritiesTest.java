@@ -17,13 +17,15 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A system whose certificate no public authority has signed. */
 @SuppressWarnings("deprecation") // Netty warns of its certificates, which are good for tests only
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // a certificate takes a second to make
 class AuthoritiesTest {
     private static final char[] PASSWORD = "changeit".toCharArray();
 
@@ -33,7 +35,7 @@ class AuthoritiesTest {
 
     AuthoritiesTest() throws Exception {}
 
-    @BeforeEach
+    @BeforeAll
     void start() throws Exception {
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, null);
@@ -51,7 +53,7 @@ class AuthoritiesTest {
         system.start();
     }
 
-    @AfterEach
+    @AfterAll
     void stop() {
         system.stop(0);
         own.delete();
