@@ -45,7 +45,7 @@ describe('a new user', () => {
     await page.getByRole('link', { name: 'Changes 1' }).waitFor();
     await page.context().clearCookies();
     await menu(page).getByRole('link', { name: 'History' }).click({ timeout: 3000 }).catch(() => undefined); // another request may have found out first
-    await page.getByLabel('Name').fill('nora');
+    await page.getByLabel('Name', { exact: true }).fill('nora');
     await page.getByLabel('Password').fill(password);
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Signed in as nora' }).waitFor();

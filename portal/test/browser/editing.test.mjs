@@ -92,7 +92,7 @@ describe('what is typed and not sent', () => {
     await valueOf(page, 'Description', 'half a sen');
     await page.context().clearCookies();
     await page.getByRole('button', { name: 'Add to changes' }).click({ timeout: 3000 }).catch(() => undefined); // another request may have found out first, and the form is gone
-    await page.getByLabel('Name').fill('admin');
+    await page.getByLabel('Name', { exact: true }).fill('admin'); // not the form's "Display name"
     await page.getByLabel('Password').fill(portal.password);
     await page.keyboard.press('Enter');
     await valueOf(page, 'Description', 'half a sen');
