@@ -14,6 +14,8 @@
 
   <properties>
     <test.compiler>4</test.compiler>
+    <!-- They run beside the tests of the server, and use the time in which those wait. -->
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

@@ -20,7 +20,7 @@ BUF=1.75.0
 REDOCLY=2.77.0    # needs Node 20.19 or 22.12
 OPENAPI_GENERATOR=7.27.0   # with it, what its clients are compiled with and need:
 TYPESCRIPT=5.9.3
-PYTHON_OF_CLIENTS='pydantic==2.13.4 python-dateutil==2.9.0.post0 urllib3==2.8.1 typing-extensions==4.15.0'
+PYTHON_OF_CLIENTS='pydantic==2.13.4 python-dateutil==2.9.0.post0 urllib3==2.8.1 typing-extensions==4.16.0'
 JAVA_OF_CLIENTS='org.openapitools:jackson-databind-nullable:0.2.13 jakarta.annotation:jakarta.annotation-api:3.0.0'
 SCHEMATHESIS=4.32.5
 LEMMING=0.7.0      # a gNMI device
@@ -74,7 +74,7 @@ pip_install() {
     need "$1" python3 || return 1
     [ -x "$tools/venv/bin/python" ] || logged python3 -m venv "$tools/venv" ||
         { cannot "$1" "python3 makes no virtual environment, see $log"; return 1; }
-    logged "$tools/venv/bin/python" -m pip install --quiet --disable-pip-version-check "${@:2}" ||
+    logged "$tools/venv/bin/python" -m pip install --quiet --no-compile --disable-pip-version-check "${@:2}" ||
         { cannot "$1" "pip did not install it, see $log"; return 1; }
     # A script, for a symbolic link to a virtual environment's python does not find that environment.
     rm -f "$tools/bin/python" # never write through a link of an earlier installation
@@ -101,15 +101,26 @@ npm_install() {
 install_buf() { npm_install buf "@bufbuild/buf@$BUF"; }
 install_redocly() { npm_install redocly "@redocly/cli@$REDOCLY"; }
 
-# Jars from Maven Central into a folder: maven_copy NAME FOLDER GROUP:ARTIFACT:VERSION...
+# Jars from Maven Central into a folder: maven_copy NAME FOLDER GROUP:ARTIFACT:VERSION[:TYPE]...
 maven_copy() {
-    local name=$1 folder=$2 artifact locking
-    mapfile -t locking < "$here/../../.mvn/maven.config" # the build may use the local repository at the same time
+    local name=$1 folder=$2 artifact group id version type items= locking
     for artifact in "${@:3}"; do
-        (cd "$work" && logged "$here/../../mvnw" -B -ntp "${locking[@]}" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
-            "-Dartifact=$artifact" "-DoutputDirectory=$folder" -Dmdep.stripVersion=true) ||
-            { cannot "$name" "Maven did not get $artifact, see $log"; return 1; }
+        IFS=: read -r group id version type <<< "$artifact"
+        items+="<item><groupId>$group</groupId><artifactId>$id</artifactId><version>$version</version><type>${type:-jar}</type></item>"
     done
+    cat > "$work/pom.xml" << POM
+<project>
+  <modelVersion>4.0.0</modelVersion><groupId>dev.trimtab</groupId><artifactId>download</artifactId><version>1</version>
+  <build><plugins><plugin>
+    <artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+    <configuration><artifactItems>$items</artifactItems><stripVersion>true</stripVersion></configuration>
+  </plugin></plugins></build>
+</project>
+POM
+    mapfile -t locking < "$here/../../.mvn/maven.config" # the build may use the local repository at the same time
+    (cd "$work" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" \
+        logged "$here/../../mvnw" -B -ntp "${locking[@]}" dependency:copy "-DoutputDirectory=$folder") ||
+        cannot "$name" "Maven did not get ${*:3}, see $log"
 }
 install_openapi-generator() {
     local folder=$tools/openapi-generator
@@ -139,16 +150,17 @@ install_yanglint() {
     runs yanglint "$tools/bin/yanglint" --version
 }
 
-# The portal is tested in it.
+# The portal is tested in it. The headless shell is Chromium without the browser's own windows, which take long to open.
 install_chromium() {
-    if ! command -v chromium > /dev/null; then
-        [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null ||
-            { cannot chromium "it is not installed, and only root on a Debian system can add its package"; return 1; }
+    if ! command -v chromium-headless-shell > /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
         export DEBIAN_FRONTEND=noninteractive
         logged apt-get update
-        logged apt-get install -y --no-install-recommends chromium || { cannot chromium "apt-get did not install it, see $log"; return 1; }
+        logged apt-get install -y --no-install-recommends chromium-headless-shell
     fi
-    ln -sfn "$(command -v chromium)" "$tools/bin/chromium"
+    local found
+    found=$(command -v chromium-headless-shell || command -v chromium) ||
+        { cannot chromium "it is not installed, and only root on a Debian system can add chromium-headless-shell, see $log"; return 1; }
+    ln -sfn "$found" "$tools/bin/chromium"
     runs chromium "$tools/bin/chromium" --version
 }
 
