@@ -50,8 +50,9 @@ final class CompareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            ApiRequest request =
-                    ApiRequest.get(ResourceUrls.target(target.name()) + "/diff").query("from", String.valueOf(from));
+            ApiRequest request = ApiRequest.get(ResourceUrls.target(target.name()) + "/diff")
+                    .query("from", String.valueOf(from))
+                    .aboutThePast();
             JsonNode difference = api.send(to == null ? request : request.query("to", String.valueOf(to)))
                     .body();
             output.print(difference, () -> lines(difference));

@@ -73,6 +73,8 @@ final class GetCommand implements Callable<Integer> {
         ApiRequest request = ResourceUrls.data("GET", target.name(), path).query("content", content.name());
         request = depth > 0 ? request.query("depth", String.valueOf(depth)) : request;
         request = noDefaults ? request.query("defaults", "false") : request;
-        return revision == null ? request : request.query("revision", String.valueOf(revision));
+        return revision == null
+                ? request
+                : request.query("revision", String.valueOf(revision)).aboutThePast();
     }
 }

@@ -57,6 +57,11 @@ public record ApiRequest(
         return new ApiRequest(method, path, query, headers, body, timeout.plus(time));
     }
 
+    /** Gives the server time to go back through millions of changes. */
+    public ApiRequest aboutThePast() {
+        return longerBy(Duration.ofMinutes(10));
+    }
+
     /** Path and query. */
     String uri() {
         String parameters = query.entrySet().stream()

@@ -13,11 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** The committed transactions from the newest down, read from the log a few at a time; nothing of them is hidden. */
 public final class Backwards extends AbstractIterator<Transaction> {
     private static final int READ_AT_ONCE = 50;
+    /** The store searches for the beginning of each read of a target's transactions, so a long walk reads more and more at once. */
+    private static final int OF_TARGET_AT_ONCE_MAX = 5_000;
 
     private final ConfigStore store;
     private final @Nullable TargetId target;
     private final Deque<CommittedTransaction> read = new ArrayDeque<>();
     private long below;
+    private int ofTargetAtOnce = READ_AT_ONCE;
 
     private Backwards(ConfigStore store, @Nullable TargetId target, long below) {
         this.store = store;
@@ -38,7 +41,7 @@ public final class Backwards extends AbstractIterator<Transaction> {
     @Override
     protected @Nullable Transaction computeNext() {
         if (read.isEmpty()) {
-            read.addAll(target == null ? all() : store.before(target, below, READ_AT_ONCE));
+            read.addAll(target == null ? all() : ofTarget(target));
         }
         if (read.isEmpty()) {
             return endOfData();
@@ -46,6 +49,12 @@ public final class Backwards extends AbstractIterator<Transaction> {
         CommittedTransaction next = read.removeFirst();
         below = next.index();
         return TransactionCodec.decode(next);
+    }
+
+    private List<CommittedTransaction> ofTarget(TargetId changed) {
+        List<CommittedTransaction> downwards = store.before(changed, below, ofTargetAtOnce);
+        ofTargetAtOnce = Math.min(2 * ofTargetAtOnce, OF_TARGET_AT_ONCE_MAX);
+        return downwards;
     }
 
     private List<CommittedTransaction> all() {
