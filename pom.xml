@@ -88,8 +88,10 @@
     <atomix.opens>java.base/java.util java.base/java.util.concurrent.atomic</atomix.opens>
     <!-- The same as options; a test of server/app holds the two equal. -->
     <atomix.addOpens>--add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent.atomic=ALL-UNNAMED</atomix.addOpens>
-    <!-- Of the JVM, for tests: 1 compiles quickly, and 4 well, for modules whose tests compute long. -->
-    <test.compiler>1</test.compiler>
+    <!-- How the JVM compiles in tests. Most are too short for its optimising compiler. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- For modules whose tests compute long. With the usual inlining, compiling takes as long as the tests. -->
+    <test.compiler.optimising>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.compiler.optimising>
     <test.excludedGroups/>
     <test.forks>2</test.forks>
     <test.groups/>
@@ -512,7 +514,7 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${surefire.extraArgs}</argLine>
+            <argLine>-Xmx2g -XX:+UseParallelGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${surefire.extraArgs}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>true</trimStackTrace>

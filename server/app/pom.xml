@@ -163,7 +163,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${atomix.addOpens} ${surefire.extraArgs}</argLine>
+          <argLine>-Xmx2g -XX:+UseParallelGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${atomix.addOpens} ${surefire.extraArgs}</argLine>
         </configuration>
       </plugin>
       <plugin>

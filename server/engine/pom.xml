@@ -13,7 +13,9 @@
   <name>Trimtab: model engine</name>
 
   <properties>
-    <test.compiler>4</test.compiler>
+    <test.compiler>${test.compiler.optimising}</test.compiler>
+    <!-- A second JVM would compile the same code again. -->
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

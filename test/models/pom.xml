@@ -13,7 +13,7 @@
   <name>Trimtab: tests of the model engine over generated models and data</name>
 
   <properties>
-    <test.compiler>4</test.compiler>
+    <test.compiler>${test.compiler.optimising}</test.compiler>
     <!-- They run beside the tests of the server, and use the time in which those wait. -->
     <test.forks>1</test.forks>
   </properties>
