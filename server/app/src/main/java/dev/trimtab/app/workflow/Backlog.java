@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * cost the square of the backlog.
  */
 final class Backlog {
-    /** Few enough changes that the past never refuses to go back by them. */
+    /** Fewer changes than PastService throttles. */
     private static final int STEP_MAX = 50_000;
 
     private final Targets targets;

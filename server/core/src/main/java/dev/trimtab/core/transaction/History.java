@@ -82,12 +82,17 @@ public final class History {
         var below = new ChangesBelow(models, filter.path());
         List<Entry> entries = new ArrayList<>();
         Backwards log = backwards(filter, before);
-        for (int looked = 1; log.hasNext(); looked++) {
+        int looked = 0;
+        while (log.hasNext()) {
             Transaction transaction = log.next();
             if (isWellBefore(transaction.time(), filter.since())) {
                 break;
             }
-            if (filter.matchesPrincipalAndTime(transaction)) {
+            if (!filter.includes(transaction.time())) {
+                continue; // not counted: these are only the transactions of a minute at each end
+            }
+            looked++;
+            if (filter.isBy(transaction)) {
                 visible(principal, transaction)
                         .filter(entry -> concerns(entry, filter, below))
                         .ifPresent(entries::add);
@@ -100,7 +105,7 @@ public final class History {
                 entries, OptionalLong.empty(), oldest().filter(oldest -> !isWellBefore(oldest.time(), filter.since())));
     }
 
-    /** Whether the order of two times is also their order in the log. */
+    /** Whether {@code time} is so long before {@code other} that it is also before it in the log. */
     private static boolean isWellBefore(Instant time, Instant other) {
         return other.getEpochSecond() - time.getEpochSecond() > DISORDER_SECONDS_MAX;
     }

@@ -24,9 +24,11 @@ public record HistoryFilter(Optional<TargetId> target, Path path, String princip
         }
     }
 
-    boolean matchesPrincipalAndTime(Transaction transaction) {
-        return (principal.isEmpty() || principal.equals(transaction.principal()))
-                && !transaction.time().isBefore(since)
-                && !transaction.time().isAfter(until);
+    boolean isBy(Transaction transaction) {
+        return principal.isEmpty() || principal.equals(transaction.principal());
+    }
+
+    boolean includes(Instant time) {
+        return !time.isBefore(since) && !time.isAfter(until);
     }
 }

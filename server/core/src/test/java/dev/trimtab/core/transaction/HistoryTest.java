@@ -145,6 +145,16 @@ class HistoryTest {
     }
 
     @Test
+    void busyMinuteAfterTheTimeDoesNotEmptyThePage() {
+        Instant start = Instant.now().plus(Duration.ofDays(1));
+        repeatLastAt(start);
+        IntStream.range(0, 6000).forEach(_ -> repeatLastAt(start.plusSeconds(1)));
+
+        assertThat(indexes(ADMIN, new HistoryFilter(Optional.empty(), Path.ROOT, "", start, start)))
+                .isEqualTo("9");
+    }
+
+    @Test
     void pagesLeadToTheFirstTransactionAndNoFurther() {
         List<Long> seen = new ArrayList<>();
         OptionalLong next = OptionalLong.of(Long.MAX_VALUE);
