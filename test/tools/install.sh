@@ -74,7 +74,7 @@ pip_install() {
     need "$1" python3 || return 1
     [ -x "$tools/venv/bin/python" ] || logged python3 -m venv "$tools/venv" ||
         { cannot "$1" "python3 makes no virtual environment, see $log"; return 1; }
-    logged "$tools/venv/bin/python" -m pip install --quiet --no-compile --disable-pip-version-check "${@:2}" ||
+    logged "$tools/venv/bin/python" -m pip install --quiet --disable-pip-version-check "${@:2}" ||
         { cannot "$1" "pip did not install it, see $log"; return 1; }
     # A script, for a symbolic link to a virtual environment's python does not find that environment.
     rm -f "$tools/bin/python" # never write through a link of an earlier installation

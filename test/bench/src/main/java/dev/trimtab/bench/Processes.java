@@ -34,7 +34,7 @@ final class Processes {
         return ServerProcess.start(serverCommand(options), folder, Map.of());
     }
 
-    /** Makes the cache that {@code ./trimtab build} makes, from a start on an empty folder; gives the option that uses it. */
+    /** Makes a cache as {@code ./trimtab build} does, but only from a start on an empty folder; gives the option that uses it. */
     static String quickStart(Path folder) {
         String recording = "-XX:AOTConfiguration=" + folder.resolve("recording").toAbsolutePath();
         String cache = "-XX:AOTCache=" + folder.resolve("cache").toAbsolutePath();
