@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>test/support</module>
     <module>model-plugins/model-api</module>
     <module>proto</module>
     <module>model-plugins/plugin-host</module>
@@ -92,10 +93,13 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- For modules whose tests compute long. With the usual inlining, compiling takes as long as the tests. -->
     <test.compiler.optimising>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.compiler.optimising>
-    <test.excludedGroups/>
+    <!-- Tests that need a program that takes minutes to install, or that only repeat another test more often. -->
+    <test.excludedGroups>thorough</test.excludedGroups>
     <test.forks>2</test.forks>
     <test.groups/>
     <surefire.extraArgs/>
+    <!-- See dev.trimtab.testing.Scale. -->
+    <trimtab.scale>0</trimtab.scale>
     <trimtab.corpora>${maven.multiModuleProjectDirectory}/../shared/corpora</trimtab.corpora>
   </properties>
 
@@ -246,6 +250,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-fixtures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-test-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -525,6 +534,7 @@
             </statelessTestsetReporter>
             <systemPropertyVariables>
               <trimtab.corpora>${trimtab.corpora}</trimtab.corpora>
+              <trimtab.scale>${trimtab.scale}</trimtab.scale>
               <trimtab.home>${maven.multiModuleProjectDirectory}</trimtab.home>
             </systemPropertyVariables>
           </configuration>
@@ -602,6 +612,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <test.excludedGroups/>
+        <trimtab.scale>1</trimtab.scale>
+      </properties>
+    </profile>
     <profile>
       <!-- Error Prone and NullAway take three quarters of a build; ./trimtab test compiles everything with them. -->
       <id>gates</id>

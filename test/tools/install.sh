@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -23,6 +23,7 @@ TYPESCRIPT=5.9.3
 PYTHON_OF_CLIENTS='pydantic==2.13.4 python-dateutil==2.9.0.post0 urllib3==2.8.1 typing-extensions==4.16.0'
 JAVA_OF_CLIENTS='org.openapitools:jackson-databind-nullable:0.2.13 jakarta.annotation:jakarta.annotation-api:3.0.0'
 SCHEMATHESIS=4.32.5
+SHELLCHECK=0.11.0
 LEMMING=0.7.0      # a gNMI device
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
@@ -150,13 +151,30 @@ install_yanglint() {
     runs yanglint "$tools/bin/yanglint" --version
 }
 
-# The portal is tested in it. The headless shell is Chromium without the browser's own windows, which take long to open.
-install_chromium() {
-    if ! command -v chromium-headless-shell > /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
+# From conda-forge where micromamba is installed; otherwise the machine's or Debian's, in whatever version that is.
+install_shellcheck() {
+    local found=$tools/shellcheck/bin/shellcheck
+    if ! { command -v micromamba > /dev/null && logged micromamba create -y -p "$tools/shellcheck" -c conda-forge "shellcheck=$SHELLCHECK"; }; then
+        add_package shellcheck
+        found=$(command -v shellcheck) ||
+            { cannot shellcheck "it is not installed, and only root on a Debian system can add it, see $log"; return 1; }
+    fi
+    ln -sfn "$found" "$tools/bin/shellcheck"
+    runs shellcheck "$tools/bin/shellcheck" --version
+}
+
+# Installs the Debian package $1 if there is no program of that name and this user can.
+add_package() {
+    if ! command -v "$1" > /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
         export DEBIAN_FRONTEND=noninteractive
         logged apt-get update
-        logged apt-get install -y --no-install-recommends chromium-headless-shell
+        logged apt-get install -y --no-install-recommends "$1"
     fi
+}
+
+# The portal is tested in it. The headless shell is Chromium without the browser's own windows, which take long to open.
+install_chromium() {
+    add_package chromium-headless-shell
     local found
     found=$(command -v chromium-headless-shell || command -v chromium) ||
         { cannot chromium "it is not installed, and only root on a Debian system can add chromium-headless-shell, see $log"; return 1; }
@@ -207,6 +225,7 @@ version_of() {
         schemathesis) echo $SCHEMATHESIS ;;
         keycloak) echo $KEYCLOAK ;;
         lemming) echo $LEMMING ;;
+        shellcheck) echo $SHELLCHECK ;;
         yanglint | chromium) echo distribution ;;
     esac
 }
@@ -228,11 +247,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming"; exit 2 ;;
+        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak gnmic lemming)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck gnmic lemming)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

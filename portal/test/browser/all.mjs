@@ -5,7 +5,9 @@ import { Portal } from './server.mjs';
 
 const ENDING = '.test.mjs';
 const named = (process.env.TESTS ?? '').split(' ').filter(Boolean);
-const files = readdirSync(import.meta.dirname).filter(file => file.endsWith(ENDING)).map(file => file.slice(0, -ENDING.length));
+const leftOut = process.env.THOROUGH ? [] : ['keycloak']; // takes minutes to install
+const files = readdirSync(import.meta.dirname).filter(file => file.endsWith(ENDING)).map(file => file.slice(0, -ENDING.length))
+  .filter(file => !leftOut.includes(file));
 
 after(() => Portal.end());
 for (const file of named.length ? named : files) describe(file, () => import(`./${file}${ENDING}`));

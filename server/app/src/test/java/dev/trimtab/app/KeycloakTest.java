@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People of an LDAP server sign in through a real Keycloak, with the realm of deploy/keycloak. Olga is an administrator, Paul is not. */
-@Tag("slow")
+@Tag("thorough")
 class KeycloakTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();

@@ -11,6 +11,7 @@ import dev.trimtab.conformance.FaultyChain.Fault;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
+import dev.trimtab.testing.Scale;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FaultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int ROUNDS = Integer.getInteger("trimtab.faults.rounds", 1);
+    private static final int ROUNDS = Scale.of(1, 2);
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
     private static final Duration SETTLED = Duration.ofSeconds(90);
     private static final List<String> SITES = List.of("berlin", "lyon");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operators' gNMI command line; each test writes a traffic class of its own. */
-@Tag("slow")
+@Tag("thorough")
 @DisplayName("gnmic")
 class GnmicTest {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -13,6 +13,7 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Scale;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class KilledServerTest {
-    private static final int KILLS = 20;
+    private static final int KILLS = Scale.of(3, 20);
     private static final int CLIENTS = 8;
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /** SD-Core takes every whole number of these, up to 65,535. */
@@ -56,8 +57,8 @@ class KilledServerTest {
     private java.nio.file.Path folder;
 
     @Test
-    @DisplayName("SET-19: what was acknowledged is there after the server is killed, twenty times")
-    void killedTwentyTimesWhileEightClientsWrite() throws Exception {
+    @DisplayName("SET-19: what was acknowledged is there after the server is killed again and again")
+    void killedRepeatedlyWhileEightClientsWrite() throws Exception {
         try (SimulatedSdCore core = SimulatedSdCore.start();
                 AdapterServer adapter = adapter()) {
             CountingWorkflows workflows;

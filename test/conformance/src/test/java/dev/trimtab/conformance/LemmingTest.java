@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A device that others wrote, and that others configure too: the gNMI service of OpenConfig's lemming. It has neither Get nor Capabilities, is
  * newer than the target's model, and tells the defaults of nodes that do not exist.
  */
-@Tag("slow")
+@Tag("thorough")
 @DisplayName("lemming")
 class LemmingTest {
     private static final Duration SETTLED = Duration.ofSeconds(30);

@@ -3,6 +3,7 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +27,17 @@ class ReadmeTest {
 
     @Test
     void everyCommandWorks() throws IOException {
-        Program gnmic = Program.installed("gnmic");
         List<String> commands = commands();
+        if (Scale.isThorough()) {
+            Program.installed("gnmic");
+        } else {
+            commands =
+                    commands.stream().filter(line -> !line.startsWith("gnmic")).toList();
+        }
         assertThat(commands).hasSizeGreaterThan(8);
 
         try (ServerProcess server = AcmeServer.startEmpty(folder.resolve("server"))) {
-            Program shell = shell(gnmic);
+            Program shell = shell();
             for (String command : commands) {
                 Program.Outcome outcome = shell.runWithInput(server.password() + "\n", bound(command, server));
                 assertThat(outcome.exit()).as("%s%n%s", command, outcome.text()).isEqualTo(expected(command));
@@ -68,8 +74,8 @@ class ReadmeTest {
         return atServer.contains(" subscribe ") ? "timeout 3 " + atServer : atServer;
     }
 
-    private Program shell(Program gnmic) {
-        Path tools = Path.of(gnmic.command().getFirst()).resolveSibling(".").normalize();
+    private Program shell() {
+        Path tools = Program.HOME.resolve(".tools/bin");
         return new Program(
                 List.of("bash", "-c", "cd \"$HOME_FOLDER\" && eval \"$0\""),
                 Map.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class SchemathesisTest {
     private static final Path SETTINGS = Program.HOME.resolve("test/conformance/src/test/resources/schemathesis.toml");
     private static final Pattern STATUS = Pattern.compile("\"status_code\":\\s*(\\d+)");
     /** Requests for each operation. A time limit in its place would leave out most operations on a slow machine. */
-    private static final int REQUESTS = Integer.getInteger("schemathesis.requests", 2);
+    private static final int REQUESTS = Scale.of(1, 3);
     /** Operations of the administrative interface that are not tried, with the reason. */
     private static final Map<String, String> LEFT_OUT = Map.of(
             "followEvents", "its answer has no end",

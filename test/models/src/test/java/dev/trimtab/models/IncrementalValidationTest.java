@@ -40,7 +40,7 @@ class IncrementalValidationTest {
     }
 
     @Property(tries = 275, seed = SEED, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.BOUNDED)
-    @Tag("slow")
+    @Tag("thorough")
     @Label("YV-29: 50 000 random edits of 275 random models are validated as the whole is")
     void manyEditsOfDrawnModels(@ForAll("schemas") long schema, @ForAll("manyEdits") List<Long> edits) {
         check(schema, edits);
@@ -52,8 +52,17 @@ class IncrementalValidationTest {
         new EditedTree(judge(model), edits.getFirst()).checkAll(edits);
     }
 
-    @Property(tries = 275, seed = SEED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 25, seed = SEED, edgeCases = EdgeCasesMode.NONE)
     @Tag("slow")
+    @Tag("corpora")
+    @AddLifecycleHook(SkippedWithoutPublicModels.class)
+    @Label("YV-29: random edits of public models are validated as the whole is")
+    void editsOfPublicModels(@ForAll TestedModel model, @ForAll("edits") List<Long> edits) {
+        new EditedTree(judge(model), edits.getFirst()).checkAll(edits);
+    }
+
+    @Property(tries = 275, seed = SEED, edgeCases = EdgeCasesMode.NONE)
+    @Tag("thorough")
     @Tag("corpora")
     @AddLifecycleHook(SkippedWithoutPublicModels.class)
     @Label("YV-29: 50 000 random edits of public models are validated as the whole is")

@@ -15,6 +15,7 @@ import dev.trimtab.models.generate.Document;
 import dev.trimtab.models.generate.Json;
 import dev.trimtab.models.generate.Repair;
 import dev.trimtab.models.generate.TreeGenerator;
+import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -39,15 +40,15 @@ class JsonRoundTripTest {
 
     /**
      * How many of a hundred nodes are in a tree at least; of a few types no value is drawn. For OpenConfig it is 95.0 to 95.3, and not
-     * the same in each run.
+     * the same in each run. The usual run tries every seventh node, and that sample varies more.
      */
-    private static final int DRAWN_PERCENT = 94;
+    private static final int DRAWN_PERCENT = Scale.isThorough() ? 94 : 90;
 
     @ParameterizedTest(name = "JS-17: random trees of {0} are printed and read again")
     @EnumSource(names = {"AETHER_20", "AETHER_21", "SYSTEM"})
     void treesOfOurModels(TestedModel tested) {
         LoadedModel model = tested.load();
-        for (int seed = 1; seed <= 100; seed++) {
+        for (int seed = 1; seed <= Scale.of(25, 100); seed++) {
             var dice = new Dice(seed);
             Document document = new TreeGenerator(model, dice, 0).document(dice.between(1, SIZE_MAX));
 
@@ -57,21 +58,23 @@ class JsonRoundTripTest {
 
     @Tag("slow")
     @Tag("corpora")
-    @ParameterizedTest(name = "JS-17: trees with each node of every module of {0} are printed and read again")
+    @ParameterizedTest(name = "JS-17: trees with the nodes of every module of {0} are printed and read again")
     @EnumSource
     void treesOfWholeCorpora(Corpus corpus) {
         var all = new TreeGenerator(corpus.load(), new Dice(0), 0);
         List<SchemaNode> nodes = all.nodes();
         int drawn = 0;
-        for (int seed = 0; seed < nodes.size(); seed++) {
+        int tried = 0;
+        for (int seed = 0; seed < nodes.size(); seed += Scale.isThorough() ? 1 : 7) {
             SchemaNode node = nodes.get(seed);
             Document document = all.with(new Dice(seed)).documentWith(node, NEAR);
 
             assertRoundTrip(document, "seed " + seed);
 
             drawn += has(document, node) ? 1 : 0;
+            tried++;
         }
-        assertThat(100 * drawn).as("nodes of which there was an instance").isGreaterThan(DRAWN_PERCENT * nodes.size());
+        assertThat(100 * drawn).as("nodes of which there was an instance").isGreaterThan(DRAWN_PERCENT * tried);
     }
 
     private static boolean has(Document document, SchemaNode node) {
@@ -98,7 +101,7 @@ class JsonRoundTripTest {
         assumeTrue(YanglintSession.isInstalled(), YanglintSession.ABSENT);
         Judge judge = Judge.of(model.load());
         try (var yanglint = YanglintSession.start(folder, judge.model().description())) {
-            for (int seed = 1; seed <= 15; seed++) {
+            for (int seed = 1; seed <= Scale.of(4, 15); seed++) {
                 var dice = new Dice(seed);
                 var generator = new TreeGenerator(judge.model(), dice, 0);
                 Document document = generator.document(dice.between(1, SIZE_MAX));

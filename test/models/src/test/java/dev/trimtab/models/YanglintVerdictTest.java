@@ -11,6 +11,7 @@ import dev.trimtab.models.generate.Mutator;
 import dev.trimtab.models.generate.Repair;
 import dev.trimtab.models.generate.SchemaGenerator;
 import dev.trimtab.models.generate.TreeGenerator;
+import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ class YanglintVerdictTest {
     private static final int FEW = 20;
 
     /** With its mutants that is about seven times as many documents a model. */
-    private static final int MANY = 40;
+    private static final int MANY = Scale.of(12, 40);
 
     @ParameterizedTest(
             name = "YV-1, YV-3, YV-5, YV-8, YV-13, YV-16, YV-17, YV-18, YV-19, YV-21: yanglint agrees on {0}")
@@ -56,7 +57,7 @@ class YanglintVerdictTest {
         compareDrawn(folder, 1, 10);
     }
 
-    @Tag("slow")
+    @Tag("thorough")
     @Test
     @DisplayName("YV-8, YV-13, YV-14, YV-16, YV-17, YV-18, YV-19, YV-21, YV-25: yanglint agrees on 150 random models")
     void verdictsAreTheSameForManyDrawnModels(@TempDir Path folder) throws IOException {

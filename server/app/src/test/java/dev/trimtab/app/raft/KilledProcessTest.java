@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.testing.Scale;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A server killed with SIGKILL while it writes, again and again. */
 @Tag("slow")
 class KilledProcessTest {
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = Scale.of(2, 5);
 
     @TempDir
     private Path folder;

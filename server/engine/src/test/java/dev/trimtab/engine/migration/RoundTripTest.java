@@ -17,6 +17,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangSource;
+import dev.trimtab.testing.Scale;
 import java.io.File;
 import java.io.IOException;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Properties of migrations, on random parts of the example configurations; each case is its seed. */
 class RoundTripTest {
-    private static final int CASES = 150;
+    private static final int CASES = Scale.of(30, 150);
     private static final TargetId TARGET = new TargetId("factory");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final File YANG = new File(System.getProperty("trimtab.home", "../.."), "yang/aether");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.engine.tree.RandomEditsTest;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.testing.Scale;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Random;
@@ -86,7 +87,7 @@ class TreeDraftTest {
     /** Held against yangtools' own reading, with which it must agree after each step. */
     @Test
     void whatIsReadIsWhatAllStepsSoFarLeadTo() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < Scale.of(60, 300); seed++) {
             var random = new Random(seed);
             Zoo.change(tree, draft -> RandomEditsTest.change(draft, random));
             DataTreeModification modification = tree.takeSnapshot().newModification();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.schema.Zoo;
+import dev.trimtab.testing.Scale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,7 +19,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 public class RandomEditsTest {
-    private static final int ROUNDS = 400;
+    private static final int ROUNDS = Scale.of(100, 400);
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})

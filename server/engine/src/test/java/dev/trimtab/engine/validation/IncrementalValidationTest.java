@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Violation;
+import dev.trimtab.testing.Scale;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,7 +30,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 
 /** The invariant of the package: for a change of a valid configuration, the incremental answer is the full one. */
 class IncrementalValidationTest {
-    private static final int EDITS = 3000;
+    private static final int EDITS = Scale.of(600, 3000);
     private static final LoadedModel MODEL = Models.resource("rules");
     private static final SchemaNode NET = MODEL.root().children().getFirst();
     private static final SchemaNode SEQ = requireNonNull(NET.child("seq"));
