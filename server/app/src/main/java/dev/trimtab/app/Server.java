@@ -36,6 +36,7 @@ import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.Canonicalization;
 import dev.trimtab.core.transaction.Command;
 import dev.trimtab.core.transaction.History;
 import dev.trimtab.core.transaction.TransactionService;
@@ -139,6 +140,7 @@ public final class Server implements AutoCloseable {
         plugins.start(report);
         keep(PluginFolder.open(
                 config.plugins(), data, new PluginFolder.Services(models, plugins, transactions, report)));
+        Canonicalization.run(transactions, targets, say);
         southbound.onAdoption((target, present, operations) -> transactions.commit(
                 new Command(BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false)));
         keep(southbound).start();

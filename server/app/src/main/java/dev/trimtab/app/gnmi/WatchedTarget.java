@@ -4,7 +4,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -24,16 +24,16 @@ record WatchedTarget(TargetId id, Visibility visibility, long since, List<Watche
                 target.visibility(),
                 since,
                 plan.paths().stream()
-                        .map(path -> new WatchedPath(canonical(target.model(), path.path())))
+                        .map(path -> new WatchedPath(canonical(target, path.path())))
                         .toList());
     }
 
-    /** Names and keys of changed nodes are canonical, the subscriber's may not be; beside a wildcard his keys are taken as they are. */
-    private static Path canonical(LoadedModel model, Path path) {
+    /** Names and keys of changed nodes are canonical, the subscriber's may not be. */
+    private static Path canonical(VisibleTarget target, Path path) {
         try {
-            return PathResolver.resolve(model, path).path();
+            return target.resolve(path).path();
         } catch (FailureException _) {
-            return PathResolver.canonicalNames(model, path);
+            return PathResolver.canonicalNames(target.model(), CanonicalPaths.of(target.model(), path, null));
         }
     }
 

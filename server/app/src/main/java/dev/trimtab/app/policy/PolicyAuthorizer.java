@@ -6,10 +6,14 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,11 +36,12 @@ public final class PolicyAuthorizer implements Authorizer {
 
     private final PolicyEngine engine;
     private final AccessSettings settings;
+    private final Targets targets;
     private final Duration keptFor;
     private final AtomicBoolean failing = new AtomicBoolean();
     private volatile InForce inForce;
 
-    private record Asked(String subject, Set<String> groups, Action action, TargetId target) {}
+    private record Asked(String subject, Set<String> groups, Action action, TargetId target, Optional<ModelId> model) {}
 
     /** What is configured, with the decisions that were made on it. */
     private record InForce(AccessRules rules, Cache<Asked, PolicyDecision> decisions) {}
@@ -45,6 +50,7 @@ public final class PolicyAuthorizer implements Authorizer {
     PolicyAuthorizer(PolicyEngine engine, Targets targets, Duration keptFor) {
         this.engine = engine;
         this.settings = new AccessSettings(targets);
+        this.targets = targets;
         this.keptFor = keptFor;
         this.inForce = with(AccessRules.NONE);
     }
@@ -71,12 +77,14 @@ public final class PolicyAuthorizer implements Authorizer {
     @Override
     public PolicyDecision decide(Principal principal, Action action, TargetId target) {
         InForce now = present();
-        var asked = new Asked(principal.subject(), principal.groups(), action, target);
+        Optional<LoadedModel> model = targets.find(target).map(TargetView::model);
+        var asked = new Asked(principal.subject(), principal.groups(), action, target, model.map(LoadedModel::id));
         @Nullable PolicyDecision known = now.decisions().getIfPresent(asked);
         if (known != null) {
             return known;
         }
-        PolicyDecision decision = ask(PolicyQuestion.of(now.rules(), principal, action, target));
+        PolicyDecision answer = ask(PolicyQuestion.of(now.rules(), principal, action, target));
+        PolicyDecision decision = model.map(answer::withCanonicalKeys).orElse(answer);
         now.decisions().put(asked, decision);
         return decision;
     }

@@ -21,7 +21,8 @@ record ModelRequest(TargetId target, VisibleTarget visible, ResourcePath place, 
     static ModelRequest of(Context ctx, NodeUrls urls, Verb verb, Function<TargetId, VisibleTarget> configuration) {
         TargetId target = urls.target(ctx);
         VisibleTarget visible = configuration.apply(target);
-        ResourcePath place = urls.place(ctx, visible.model());
+        ResourcePath named = urls.place(ctx, visible.model());
+        var place = new ResourcePath(visible.view().snapshot().canonical(named.path()), named.node(), named.kind());
         requireVerb(ctx, place, verb);
         return new ModelRequest(target, visible, place, urls);
     }

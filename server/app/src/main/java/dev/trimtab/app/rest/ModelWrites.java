@@ -103,6 +103,7 @@ final class ModelWrites {
         JsonNode entry = Json.read(ctx.bodyAsBytes());
         return ListEntries.path(request.path(), request.place().node(), entry)
                 .map(path -> PathResolver.canonical(request.visible().model(), path))
+                .map(request.visible().view().snapshot()::canonical)
                 .orElseThrow(() -> {
                     String keys = String.join(", ", request.place().node().keys());
                     var missing = new Violation(

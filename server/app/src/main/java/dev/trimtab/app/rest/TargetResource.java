@@ -10,7 +10,6 @@ import dev.trimtab.core.transaction.TargetOperations;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
@@ -74,7 +73,7 @@ final class TargetResource {
         Path named = query.path("path");
         TargetId id = ModelRequest.target(ctx.pathParam("target"));
         VisibleTarget target = configurations.one(query, principal, id);
-        Path path = PathResolver.resolve(target.model(), named).path();
+        Path path = target.resolve(named).path();
         String url = NodeUrls.OF_MODEL.url(target.view().snapshot(), path);
         ctx.contentType(Media.JSON.type()).result(Json.bytes(Json.object().put("url", url)));
     }

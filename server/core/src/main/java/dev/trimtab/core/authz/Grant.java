@@ -2,9 +2,12 @@ package dev.trimtab.core.authz;
 
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.core.authz.PolicyDecision.Access;
+import dev.trimtab.engine.schema.CanonicalPaths;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,15 @@ import org.jspecify.annotations.Nullable;
 public record Grant(String role, String through, List<PathRule> rules) {
     public Grant {
         rules = rules.stream().sorted(PathRule.BY_WEIGHT).toList();
+    }
+
+    Grant withCanonicalKeys(LoadedModel model) {
+        Stream<PathRule> canonical =
+                rules.stream().map(rule -> new PathRule(rule.effect(), CanonicalPaths.of(model, rule.path(), null)));
+        return new Grant(
+                role,
+                through,
+                Stream.concat(rules.stream(), canonical).distinct().toList());
     }
 
     boolean allowsAnything() {

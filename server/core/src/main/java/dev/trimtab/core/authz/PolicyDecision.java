@@ -3,6 +3,7 @@ package dev.trimtab.core.authz;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.List;
@@ -42,6 +43,15 @@ public final class PolicyDecision {
 
     public static PolicyDecision of(List<Grant> grants) {
         return new PolicyDecision(List.copyOf(grants), grants.stream().anyMatch(Grant::allowsEverything));
+    }
+
+    /** The same decision, in which a rule also holds for the canonical spelling of its keys (RFC 6991). */
+    public PolicyDecision withCanonicalKeys(LoadedModel model) {
+        return isEverything
+                ? this
+                : of(grants.stream()
+                        .map(grant -> grant.withCanonicalKeys(model))
+                        .toList());
     }
 
     public List<Grant> grants() {

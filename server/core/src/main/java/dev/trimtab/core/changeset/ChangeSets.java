@@ -216,14 +216,14 @@ public final class ChangeSets {
     }
 
     private ChangeSet with(Principal owner, ChangeSet set, Operation operation, Preview preview, EditedPlaces edited) {
-        Placed placed = reviews.place(operation, preview)
+        Placed placed = reviews.place(owner, operation, preview)
                 .orElseThrow(() -> new Failure.FailedPrecondition(operation.path() + " of target " + operation.target()
                                 + " is not there after the other operations")
                         .asException());
         String before = placed.standing(reviews.present(owner, operation.target()));
         ChangeSet rest = edited.isAnyIn(operation.target(), placed.at().path())
                 ? set.without(change -> placed.isAbove(change.operation())
-                        && reviews.place(change.operation(), preview)
+                        && reviews.place(owner, change.operation(), preview)
                                 .filter(placed::replaces)
                                 .isPresent())
                 : set;
@@ -251,7 +251,7 @@ public final class ChangeSets {
     /** Leaves a place of a target, and what is below it, as it is now: what changes it is taken out, or made good. */
     public ChangeSet restore(Principal owner, String id, TargetId target, Path path) {
         return edit(owner, id, set -> {
-            Path place = reviews.canonical(target, path, reviews.preview(owner, set.operations()));
+            Path place = reviews.canonical(owner, target, path, reviews.preview(owner, set.operations()));
             ChangeSet rest = set.without(change -> change.operation().target().equals(target)
                     && Placed.leads(place, change.operation().path()));
             return reviews.restoration(owner, target, place, reviews.preview(owner, rest.operations()))
@@ -268,7 +268,8 @@ public final class ChangeSets {
                     .filter(target -> target.model().root().hasSecrets())
                     .map(target -> new ChangeSet.Change(
                             change.number(),
-                            Placed.of(target.model(), operation).masked(),
+                            Placed.of(target.model(), operation, Optional.of(target))
+                                    .masked(),
                             change.before()))
                     .orElse(change);
         });

@@ -9,12 +9,14 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.MergeReach;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -39,8 +41,10 @@ record Placed(
         Instance at,
         @Nullable NormalizedNode value) {
     /** @throws dev.trimtab.engine.failure.FailureException if the model has no such place, or the value does not fit it at all */
-    static Placed of(LoadedModel model, Operation operation) {
-        Instance at = PathResolver.resolve(model, operation.path());
+    static Placed of(LoadedModel model, Operation operation, Optional<VisibleTarget> present) {
+        NormalizedNode stored =
+                present.map(target -> target.view().snapshot().root()).orElse(null);
+        Instance at = PathResolver.resolve(model, CanonicalPaths.of(model, operation.path(), stored));
         Value value = operation.value();
         return new Placed(
                 model,
@@ -48,7 +52,8 @@ record Placed(
                 at,
                 value == null
                         ? null
-                        : ValueReader.readAnnotated(model, at, value).node());
+                        : CanonicalValues.written(at, ValueReader.readAnnotated(model, at, value), stored)
+                                .node());
     }
 
     /** The operation with its path as the model writes it. */

@@ -105,9 +105,12 @@ final class Reviews {
     }
 
     /** The path as the model writes it; as it is for a target that the preview does not know. */
-    Path canonical(TargetId target, Path path, Preview preview) {
+    Path canonical(Principal principal, TargetId target, Path path, Preview preview) {
+        Path spelled = present(principal, target)
+                .map(seen -> seen.view().snapshot().canonical(path))
+                .orElse(path);
         return after(target, preview)
-                .map(snapshot -> PathResolver.canonical(snapshot.model(), path))
+                .map(snapshot -> PathResolver.canonical(snapshot.model(), spelled))
                 .orElse(path);
     }
 
@@ -124,7 +127,7 @@ final class Reviews {
         if (present == null || after(target, preview).isEmpty()) {
             return Optional.empty(); // without the operations there is nothing
         }
-        Instance at = PathResolver.resolve(present.model(), path);
+        Instance at = present.resolve(path);
         Optional<String> now = present.view().snapshot().read(at.id()).flatMap(node -> Placed.text(present, at, node));
         if (now.equals(after(present, at.path(), preview))) {
             return Optional.empty();
@@ -135,9 +138,10 @@ final class Reviews {
     }
 
     /** An operation in its place; empty where the preview has no such place. */
-    Optional<Placed> place(Operation operation, Preview preview) {
+    Optional<Placed> place(Principal principal, Operation operation, Preview preview) {
         try {
-            return after(operation.target(), preview).map(target -> Placed.of(target.model(), operation));
+            return after(operation.target(), preview)
+                    .map(target -> Placed.of(target.model(), operation, present(principal, operation.target())));
         } catch (FailureException _) {
             return Optional.empty(); // the preview has refused it and says why
         }
@@ -163,7 +167,7 @@ final class Reviews {
         List<List<Conflict>> conflicts = new ArrayList<>();
         List<Placed> later = new ArrayList<>();
         for (ChangeSet.Change change : set.changes().reversed()) {
-            Placed placed = place(change.operation(), preview).orElse(null);
+            Placed placed = place(principal, change.operation(), preview).orElse(null);
             if (placed != null) {
                 Optional<VisibleTarget> target =
                         Objects.requireNonNull(present.get(change.operation().target()));

@@ -42,7 +42,7 @@ record LeafValue(@Nullable BigDecimal number, String text) implements Comparable
      */
     static LeafValue written(LeafType type, String text) {
         if (type.takes(text)) {
-            return of(type, type.parse(text));
+            return of(type, type.normalize(type.parse(text)));
         }
         return switch (type.resolved().base()) {
             case STRING, UNION -> new LeafValue(null, text);

@@ -7,7 +7,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
@@ -45,7 +44,7 @@ public final class PickService {
         if (limit < 1 || limit > LIMIT_MAX) {
             throw new Failure.Malformed(leaf, "limit is " + limit + "; it must be 1 to " + LIMIT_MAX).asException();
         }
-        Instance instance = PathResolver.resolve(visible.model(), leaf);
+        Instance instance = visible.resolve(leaf);
         if (!visible.visibility().visible(instance.path())) {
             throw new Failure.NotFound(leaf + " does not exist").asException();
         }

@@ -57,10 +57,14 @@ public record VisibleTarget(TargetView view, Visibility visibility) {
      */
     public List<Match> find(Path pattern, Content content, boolean defaults) {
         if (isConcrete(pattern)) {
-            return one(PathResolver.resolve(model(), pattern), content, defaults).stream()
-                    .toList();
+            return one(resolve(pattern), content, defaults).stream().toList();
         }
-        return expand(pattern, content, defaults);
+        return expand(view.snapshot().canonical(pattern), content, defaults);
+    }
+
+    /** The place that a client's path names, whichever way its keys are spelled. */
+    public Instance resolve(Path path) {
+        return PathResolver.resolve(model(), view.snapshot().canonical(path));
     }
 
     /** Whether the pattern names one node: no wildcard, and every list on the way has its keys. */

@@ -40,7 +40,7 @@ public final class ReferenceService {
      *     Malformed}
      */
     public References find(VisibleTarget target, Path path) {
-        Instance at = PathResolver.resolve(target.model(), path);
+        Instance at = target.resolve(path);
         target.require(at.path(), Content.CONFIG);
         Instance object = at.schema().isKey()
                 ? PathResolver.resolve(target.model(), at.path().parent())

@@ -40,7 +40,7 @@ public record DeviceConfiguration(String json, List<Violation> foreign) {
     static DeviceConfiguration of(ServedModel served, Backend backend) {
         try {
             LoadedModel model = served.model();
-            PresentTree present = PresentTree.of(model, backend.read(Path.ROOT));
+            PresentTree present = PresentTree.of(model, backend.read(Path.ROOT), null);
             byte[] json = JsonWriter.write(model.root(), present.root(), CONFIGURED, Visibility.ALL);
             return fitting(served, json, present.foreign());
         } catch (BackendRefusedException e) {

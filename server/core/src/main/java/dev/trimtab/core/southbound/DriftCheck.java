@@ -66,7 +66,7 @@ final class DriftCheck {
         } catch (BackendRefusedException e) {
             return Optional.empty();
         }
-        PresentTree present = PresentTree.of(given.model(), readings);
+        PresentTree present = PresentTree.of(given.model(), readings, given.root());
         Instance root = Instance.root(given.model());
         List<Match> ours = Nodes.below(given, root);
         if (present.isEmpty() && !present.foreign().isEmpty()) {

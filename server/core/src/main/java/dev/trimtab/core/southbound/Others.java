@@ -8,6 +8,7 @@ import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
@@ -82,10 +83,13 @@ final class Others {
     }
 
     private void addLeaf(Path path, SchemaNode schema, Value value) {
-        if (ours.stream().anyMatch(snapshot -> !Nodes.at(snapshot, path).isEmpty())) {
+        if (ours.stream()
+                .anyMatch(snapshot ->
+                        !Nodes.at(snapshot, snapshot.canonical(path)).isEmpty())) {
             isSensible = true;
         } else if (schema.config() && !schema.isKey() && !isDefault(schema, value)) {
             theirs.add(path);
+            theirs.add(CanonicalPaths.of(model, path, null));
         }
     }
 
@@ -97,7 +101,8 @@ final class Others {
         try {
             return leaf.defaults()
                     .equals(values.stream()
-                            .map(one -> leaf.type().canonical(leaf.type().fromValue(one)))
+                            .map(one -> leaf.type()
+                                    .canonical(leaf.type().normalize(leaf.type().fromValue(one))))
                             .toList());
         } catch (InvalidValueException e) {
             return false;

@@ -8,6 +8,7 @@ import dev.trimtab.engine.json.FittingReader;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
@@ -79,7 +80,7 @@ final class Reported implements Follower {
 
     private void delete(TreeDraft now, Path path) {
         try {
-            for (Match match : PathResolver.expand(model, path, now)) {
+            for (Match match : PathResolver.expand(model, CanonicalPaths.of(model, path, null), now)) {
                 leaves -= count(match);
                 TreeEdits.delete(now, match.instance());
             }
@@ -104,7 +105,7 @@ final class Reported implements Follower {
                 Instance at = PathResolver.resolve(model, reading.path());
                 Leaves.walk(at, decoded.node(), STATE, Visibility.ALL, Existence.STORED, (path, schema, value) -> {
                     if (!schema.config()) {
-                        putLeaf(now, path, value);
+                        putLeaf(now, CanonicalPaths.of(model, path, null), value);
                     }
                 });
             }

@@ -1,10 +1,12 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -60,7 +62,14 @@ public record TargetSnapshot(
         return served.validator().implied(root(), after.root(), edited);
     }
 
-    private NormalizedNode root() {
+    /** A client's path with canonical keys, but for those that are stored in the spelling that it has. */
+    public Path canonical(Path path) {
+        return CanonicalPaths.of(
+                model(), path, read(YangInstanceIdentifier.of()).orElse(null));
+    }
+
+    /** The whole configuration. */
+    public NormalizedNode root() {
         return read(YangInstanceIdentifier.of()).orElseThrow();
     }
 

@@ -181,7 +181,7 @@ final class CandidateBuilder {
 
     private void execute(Step step, LoadedModel model, TreeDraft draft) {
         switch (step) {
-            case Step.Remove(Operation.Delete delete) -> TreeEdits.delete(draft, model, delete.path());
+            case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
             case Step.Check check -> check.requireHolds(model, draft);
             case Step.Write write -> {
                 KeptSecrets kept = KeptSecrets.of(draft, write.at(), write.node());

@@ -8,6 +8,7 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.migration.MigrationResult;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.CanonicalTree;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.MigrationNote;
@@ -167,7 +168,13 @@ final class CatalogChanges {
         var question = new MigrateTarget(settings.target(), way.get(), root);
         answers.find(question).ifPresent(result -> {
             switch (result) {
-                case MigrationResult.Migrated(ContainerNode made, var notes) -> begin(existing, to, root, made, notes);
+                case MigrationResult.Migrated(ContainerNode made, var notes) ->
+                    begin(
+                            existing,
+                            to,
+                            root,
+                            (ContainerNode) CanonicalTree.of(to.model(), made).root(),
+                            notes);
                 case MigrationResult.Refused(var reasons) ->
                     throw new Failure.Invalid(settings.target(), reasons).asException();
             }

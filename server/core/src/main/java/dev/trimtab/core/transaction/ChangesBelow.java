@@ -4,6 +4,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -31,7 +32,20 @@ record ChangesBelow(Models models, Path path) {
     boolean has(TargetChange change) {
         return path.isRoot()
                 || change.migrated().isPresent()
-                || change.edits().stream().anyMatch(edit -> has(change, edit));
+                || hasEdit(change)
+                || canonical(change).filter(other -> other.hasEdit(change)).isPresent();
+    }
+
+    private boolean hasEdit(TargetChange change) {
+        return change.edits().stream().anyMatch(edit -> has(change, edit));
+    }
+
+    /** The same with canonical keys, if they differ: old changes have keys as they were written. */
+    private Optional<ChangesBelow> canonical(TargetChange change) {
+        return models.find(change.model())
+                .map(served -> CanonicalPaths.of(served.model(), path, null))
+                .filter(canonical -> !canonical.equals(path))
+                .map(canonical -> new ChangesBelow(models, canonical));
     }
 
     private boolean has(TargetChange change, Edit edit) {

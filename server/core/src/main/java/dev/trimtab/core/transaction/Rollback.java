@@ -11,8 +11,10 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.KeptAnnotations;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -161,11 +163,20 @@ final class Rollback {
         return new Value.Json(text.getBytes(StandardCharsets.UTF_8), true);
     }
 
+    /** A value that has only been made canonical since is still the same. */
     private static boolean isStillAsLeft(Edit edit, TargetSnapshot present) {
-        Instance at = PathResolver.resolve(present.model(), edit.path());
+        Instance at = PathResolver.resolve(present.model(), present.canonical(edit.path()));
         String now = present.read(at.id())
                 .map(node -> JsonWriter.text(at.schema(), node))
                 .orElse(null);
-        return edit instanceof Edit.Put put ? put.json().equals(now) : now == null;
+        if (!(edit instanceof Edit.Put put)) {
+            return now == null;
+        }
+        if (put.json().equals(now) || now == null || !at.schema().hasCanonicalForms()) {
+            return put.json().equals(now);
+        }
+        NormalizedNode left = TreeEdits.decode(present.model(), at, put.json());
+        return JsonWriter.text(at.schema(), CanonicalValues.of(at, left, present.root()))
+                .equals(now);
     }
 }

@@ -5,11 +5,13 @@ import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.Fingerprint;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.HashCollisions;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
@@ -35,8 +37,12 @@ sealed interface Step {
         };
     }
 
-    /** A removal; wildcards are resolved when it is executed. */
-    record Remove(Operation.Delete operation) implements Step {}
+    /**
+     * A removal; wildcards are resolved when it is executed.
+     *
+     * @param pattern the operation's path with canonical keys
+     */
+    record Remove(Operation.Delete operation, Path pattern) implements Step {}
 
     /** A condition. */
     record Check(Operation.Require operation, Instance at) implements Step {
@@ -81,7 +87,7 @@ sealed interface Step {
         for (Operation operation : operations) {
             mistakes.attempt(operation, () -> {
                 List<Violation> violations = new ArrayList<>();
-                Step step = decode(model, operation, violations);
+                Step step = decode(model, root, operation, violations);
                 if (violations.isEmpty()) {
                     step.checkKeys(root);
                     steps.add(step);
@@ -110,26 +116,32 @@ sealed interface Step {
      * @param violations gets every value that does not fit its type; the step is of no use then
      * @throws dev.trimtab.engine.failure.FailureException with {@code UnknownNode} or {@code Malformed}
      */
-    private static Step decode(LoadedModel model, Operation operation, List<Violation> violations) {
+    private static Step decode(
+            LoadedModel model, @Nullable NormalizedNode root, Operation operation, List<Violation> violations) {
+        Path path = CanonicalPaths.of(model, operation.path(), root);
         return switch (operation) {
             case Operation.Delete delete -> {
                 PathResolver.checkDeletable(model, delete.path());
-                yield new Remove(delete);
+                yield new Remove(delete, path);
             }
-            case Operation.Require require ->
-                new Check(require, PathResolver.resolve(model, require.path(), violations));
-            case Operation.Replace(var _, var path, Value value) ->
-                write(operation, PathResolver.resolve(model, path, violations), model, value, violations);
-            case Operation.Update(var _, var path, Value value) ->
-                write(operation, PathResolver.resolve(model, path, violations), model, value, violations);
-            case Operation.Create(var _, var path, Value value) ->
-                write(operation, PathResolver.resolve(model, path, violations), model, value, violations);
+            case Operation.Require require -> new Check(require, PathResolver.resolve(model, path, violations));
+            case Operation.Replace(var _, var _, Value value) ->
+                write(operation, PathResolver.resolve(model, path, violations), model, root, value, violations);
+            case Operation.Update(var _, var _, Value value) ->
+                write(operation, PathResolver.resolve(model, path, violations), model, root, value, violations);
+            case Operation.Create(var _, var _, Value value) ->
+                write(operation, PathResolver.resolve(model, path, violations), model, root, value, violations);
         };
     }
 
     private static Step write(
-            Operation operation, Instance at, LoadedModel model, Value value, List<Violation> violations) {
-        Decoded decoded = ValueReader.readAnnotated(model, at, value);
+            Operation operation,
+            Instance at,
+            LoadedModel model,
+            @Nullable NormalizedNode root,
+            Value value,
+            List<Violation> violations) {
+        Decoded decoded = CanonicalValues.written(at, ValueReader.readAnnotated(model, at, value), root);
         violations.addAll(decoded.violations());
         NormalizedNode node = decoded.node();
         return new Write(operation, at, node == null ? absent(at) : node, decoded.annotations());

@@ -157,7 +157,21 @@ public final class TransactionService implements AutoCloseable {
     }
 
     private CommitResult carryOut(Command command, IdempotencyKey key, BooleanSupplier abandoned) {
-        Map<TargetId, Pending.DecodedSteps> decoded = check(command);
+        return carryOut(command, check(command), key, abandoned);
+    }
+
+    /** Commits steps that the server itself has made. They are validated, but not authorised. */
+    CommitResult commitDecoded(Command command, Map<TargetId, Pending.DecodedSteps> decoded) {
+        CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false);
+        audit.done(command, AuditEvent.Action.CHANGE, result);
+        return result;
+    }
+
+    private CommitResult carryOut(
+            Command command,
+            Map<TargetId, Pending.DecodedSteps> decoded,
+            IdempotencyKey key,
+            BooleanSupplier abandoned) {
         Revision base = revision(command);
         Answers answers = Answers.none();
         for (int i = 0; i <= settings.preparationsMax(); i++) {

@@ -7,9 +7,13 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -17,7 +21,9 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 
@@ -44,6 +50,30 @@ final class OneTarget implements AutoCloseable {
 
     CommitResult commit(Operation... operations) {
         return server.commit(operations);
+    }
+
+    /** Merges a value as a release without canonical forms stored it. */
+    CommitResult commitAsWritten(String json) {
+        Operation operation = update("/", json);
+        LoadedModel model = server.targets().require(TARGET).model();
+        Instance root = Instance.root(model);
+        Decoded value = ValueReader.readAnnotated(model, root, json(json));
+        Step step = new Step.Write(operation, root, Objects.requireNonNull(value.node()), value.annotations());
+        return server.service()
+                .commitDecoded(
+                        new Command(TestServer.ADMIN, List.of(operation)),
+                        Map.of(TARGET, new Pending.DecodedSteps(model, List.of(step))));
+    }
+
+    /** Does what a server does at its start, and gives what it reports. */
+    List<String> canonicalize() {
+        List<String> report = new ArrayList<>();
+        Canonicalization.run(server.service(), server.targets(), report::add);
+        return report;
+    }
+
+    LoadedModel model() {
+        return server.targets().require(TARGET).model();
     }
 
     /** Undoes a transaction. */

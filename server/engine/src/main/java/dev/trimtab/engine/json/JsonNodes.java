@@ -306,6 +306,10 @@ final class JsonNodes {
         if (given == null && members.begin(key)) {
             members.add(key, ImmutableNodes.leafNode(key.id(), requireNonNull(wanted)));
         } else if (given != null && wanted != null && !wanted.equals(given)) {
+            if (key.type().normalize(wanted).equals(key.type().normalize(given))) {
+                members.add(key, ImmutableNodes.leafNode(key.id(), wanted)); // replaces the other spelling
+                return wanted;
+            }
             String shown = key.type().canonical(given);
             problems.add(place.child(key), "key", shown, "it differs from the key in the path");
             return null;

@@ -6,6 +6,7 @@ import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;
+import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
@@ -45,10 +46,10 @@ public final class ValueReader {
         }
         Decoded decoded =
                 value instanceof Value.Json(byte[] json, boolean strict) ? texts.read(json, strict) : scalar(at, value);
-        if (decoded.node() != null) {
-            checkKeyUnchanged(at, decoded.node());
-        }
-        return decoded;
+        NormalizedNode node = decoded.node();
+        return node == null || !at.schema().isKey()
+                ? decoded
+                : new Decoded(unchangedKey(at, node), decoded.annotations(), List.of());
     }
 
     static Decoded scalar(Instance at, Value value) {
@@ -96,20 +97,21 @@ public final class ValueReader {
         };
     }
 
-    /** A key leaf may be written with the value it has and no other: keys never change (RFC 7950 section 7.8.2). */
-    private static void checkKeyUnchanged(Instance at, NormalizedNode node) {
-        SchemaNode list = at.schema().parent();
-        if (list == null || !list.keys().contains(at.schema().name())) {
-            return;
-        }
+    /** A key leaf may be written with the value it has, in any spelling, and no other: keys never change (RFC 7950 section 7.8.2). */
+    private static NormalizedNode unchangedKey(Instance at, NormalizedNode node) {
         PathElement entry = at.path().elements().get(at.path().elements().size() - 2);
         String key = entry.keys().getOrDefault(at.schema().name(), "");
-        String given = at.schema().type().canonical(node.body());
-        if (!key.equals(given)) {
+        LeafType type = at.schema().type();
+        String given = type.canonical(node.body());
+        if (key.equals(given)) {
+            return node;
+        }
+        if (!type.takes(key) || !type.normalize(type.parse(key)).equals(type.normalize(node.body()))) {
             throw new Failure.Malformed(
                             at.path(),
                             "key " + at.path() + " cannot be changed to '" + given + "'; write another entry")
                     .asException();
         }
+        return ImmutableNodes.leafNode(at.schema().qname(), type.parse(key));
     }
 }

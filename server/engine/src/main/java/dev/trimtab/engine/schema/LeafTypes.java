@@ -49,7 +49,7 @@ final class LeafTypes {
         for (Object text : defaultTexts(node, parent)) {
             Prefixes prefixes = prefixes(
                     node.getQName().getModule(), node.getType().getQName().getModule());
-            values.add(type.codec().parseDefault(text.toString(), prefixes));
+            values.add(type.normalize(type.codec().parseDefault(text.toString(), prefixes)));
         }
         return List.copyOf(values);
     }

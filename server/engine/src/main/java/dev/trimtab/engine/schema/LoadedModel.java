@@ -63,7 +63,8 @@ public final class LoadedModel {
      */
     public static LoadedModel load(ModelDescription description) {
         return new LoadedModel(
-                description, YangParsing.parse(OwnExtensions.addTo(AnnotationSchema.prepare(description))));
+                description,
+                YangParsing.parse(OwnExtensions.addTo(AnnotationSchema.prepare(IetfTypes.addTo(description)))));
     }
 
     public ModelId id() {

@@ -122,6 +122,12 @@ public final class PathExpansion {
         if (wanted.size() == list.schema().keys().size()) {
             Object[] inOrder = list.schema().keys().stream().map(wanted::get).toArray();
             MapEntryNode entry = map.childByArg(PathResolver.entryId(list.schema(), inOrder));
+            if (entry == null && list.schema().hasCanonicalForms()) {
+                Object[] canonical = list.schema().keyNodes().stream()
+                        .map(key -> key.type().normalize(requireNonNull(wanted.get(key.name()))))
+                        .toArray();
+                entry = map.childByArg(PathResolver.entryId(list.schema(), canonical));
+            }
             if (entry != null) {
                 visit(entry(list, entry.name()), entry, next);
             }
@@ -137,7 +143,11 @@ public final class PathExpansion {
     private static boolean agrees(SchemaNode list, NodeIdentifierWithPredicates entry, Map<String, Object> wanted) {
         return list.keyNodes().stream()
                 .filter(key -> wanted.containsKey(key.name()))
-                .allMatch(key -> requireNonNull(wanted.get(key.name())).equals(entry.getValue(key.qname())));
+                .allMatch(key -> {
+                    Object value = requireNonNull(wanted.get(key.name()));
+                    Object stored = entry.getValue(key.qname());
+                    return value.equals(stored) || key.type().normalize(value).equals(stored);
+                });
     }
 
     private static Instance step(Instance parent, SchemaNode child) {

@@ -50,6 +50,7 @@ public final class SchemaNode {
     private boolean stateBelow;
     private boolean mergesInParts;
     private boolean secretsBelow;
+    private boolean canonicalFormsBelow;
     private boolean key;
     private int index;
     private List<SchemaNode> annotations = List.of();
@@ -83,6 +84,7 @@ public final class SchemaNode {
         defaultsBelow = config() && (!defaults().isEmpty() || children.stream().anyMatch(SchemaNode::passesDefaultsUp));
         stateBelow = !config() || children.stream().anyMatch(child -> child.stateBelow);
         secretsBelow = isSecret() || children.stream().anyMatch(child -> child.secretsBelow);
+        canonicalFormsBelow = children.stream().anyMatch(SchemaNode::hasCanonicalForms);
         mergesInParts = kind() == Kind.LEAF_LIST
                 || children.stream()
                         .anyMatch(
@@ -92,6 +94,7 @@ public final class SchemaNode {
     /** Gives the root the container of its annotations and the list of all others; part of its construction. */
     void annotate(SchemaNode own, SchemaNode below) {
         annotations = List.of(own, below);
+        canonicalFormsBelow = true;
         own.index = children.size();
         below.index = own.index + 1;
     }
@@ -323,6 +326,13 @@ public final class SchemaNode {
     /** Whether this node or one below it is secret. */
     public boolean hasSecrets() {
         return secretsBelow;
+    }
+
+    /** Whether this node or one below it is configuration of a type that {@link LeafType#hasCanonicalForm has a canonical form}. */
+    public boolean hasCanonicalForms() {
+        return (kind() == Kind.LEAF || kind() == Kind.LEAF_LIST)
+                ? config() && type().hasCanonicalForm()
+                : canonicalFormsBelow;
     }
 
     /** Whether merging this node needs more than yangtools' merge: it holds a leaf-list or a choice. */

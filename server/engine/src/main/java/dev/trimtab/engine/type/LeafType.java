@@ -2,6 +2,9 @@ package dev.trimtab.engine.type;
 
 import dev.trimtab.model.Value;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
 
 /**
@@ -41,6 +44,8 @@ public final class LeafType {
     private final LeafCodec codec;
     private final LeafType resolved;
     private final List<LeafType> members;
+    private final @Nullable UnaryOperator<String> canonicalForm;
+    private final boolean hasCanonicalForm;
 
     public LeafType(TypeDefinition<?> definition, Base base, LeafCodec codec) {
         this(definition, base, codec, List.of());
@@ -52,6 +57,10 @@ public final class LeafType {
         this.codec = codec;
         this.resolved = this;
         this.members = List.copyOf(members);
+        this.canonicalForm = base == Base.STRING ? CanonicalForms.of(definition) : null;
+        this.hasCanonicalForm = canonicalForm != null
+                || codec.holds(YangInstanceIdentifier.of())
+                || members.stream().anyMatch(LeafType::hasCanonicalForm);
     }
 
     /** The type of a leafref whose target has the type {@code target}. */
@@ -61,6 +70,8 @@ public final class LeafType {
         this.codec = target.codec;
         this.resolved = target.resolved;
         this.members = List.of();
+        this.canonicalForm = null;
+        this.hasCanonicalForm = target.hasCanonicalForm;
     }
 
     /** The built-in type at the bottom; {@link Base#LEAFREF} is reported as such. */
@@ -92,11 +103,37 @@ public final class LeafType {
     /**
      * Reads the text form, as a path's key has it.
      *
-     * @return the value in canonical form
+     * @return the value; a text is as it was written, see {@link #normalize}
      * @throws InvalidValueException naming the rule that the text breaks
      */
     public Object parse(String lexical) {
         return codec.parse(lexical);
+    }
+
+    /** Whether one value can have several spellings that {@link #parse} keeps apart: a type of RFC 6991, or a path with such keys. */
+    public boolean hasCanonicalForm() {
+        return hasCanonicalForm;
+    }
+
+    /**
+     * The canonical form of a value of a type of RFC 6991, such as {@code 2001:db8::1} for {@code 2001:DB8:0::1}. Every other value is
+     * returned as it is, and so is one whose canonical form a derived type does not accept.
+     */
+    public Object normalize(Object value) {
+        if (!hasCanonicalForm || !(value instanceof String text)) {
+            return value;
+        }
+        String canonical = resolved.canonicalText(text);
+        return canonical.equals(text) || !takes(canonical) || !parse(canonical).equals(canonical) ? value : canonical;
+    }
+
+    private String canonicalText(String text) {
+        for (LeafType member : members) {
+            if (member.codec.holds(text) && member.takes(text)) {
+                return member.resolved.canonicalText(text);
+            }
+        }
+        return canonicalForm == null ? text : canonicalForm.apply(text);
     }
 
     /** Whether {@link #parse} reads {@code lexical}. */
