@@ -392,4 +392,20 @@ class RolesTest {
 
         assertThat(added.body().path("password").asText()).isNotEmpty();
     }
+
+    @Test
+    void newAccountDoesNotGetTheBindingsOfARemovedOne() {
+        server.addUser("temp", "");
+        ok("PATCH", SYSTEM + "/bindings", """
+                {'binding': [{'name': 'both', 'role': 'reader', 'user': ['temp', 'stays'], 'target': ['acme']},
+                             {'name': 'alone', 'role': 'operator', 'user': ['temp'], 'target': ['acme']}]}""");
+        assertThat(status("temp", "GET", SITE.formatted("acme", "rome"), "")).isEqualTo(200);
+
+        ok("DELETE", "/api/v1/users/temp", "");
+        server.addUser("temp", "");
+
+        assertThat(status("temp", "GET", SITE.formatted("acme", "rome"), "")).isEqualTo(404);
+        assertThat(ok("GET", SYSTEM + "/bindings/binding[name=both]/user", "")).hasToString("[\"stays\"]");
+        assertThat(ok("GET", "/api/v1/transactions?limit=1", "").toString()).contains("the account temp was removed");
+    }
 }

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
  * @param groups what the policy goes by
  * @param disabled whether it is refused although its credentials are good
  * @param login how it proves who it is
+ * @param generation how often it was enabled again; logins of an earlier generation are void
  */
-public record Account(String name, String description, Set<String> groups, boolean disabled, Login login) {
+public record Account(String name, String description, Set<String> groups, boolean disabled, Login login, int generation) {
     /** Group that may do everything; one user who is not disabled is always in it. */
     public static final String ADMINISTRATOR = "administrator";
 
@@ -55,6 +56,11 @@ public record Account(String name, String description, Set<String> groups, boole
         groups = Set.copyOf(groups);
     }
 
+    /** A new account. */
+    public Account(String name, String description, Set<String> groups, boolean disabled, Login login) {
+        this(name, description, groups, disabled, login, 0);
+    }
+
     /** Whether this is a program's account. */
     public boolean isService() {
         return login instanceof Tokens;
@@ -70,6 +76,6 @@ public record Account(String name, String description, Set<String> groups, boole
     }
 
     Account with(Login other) {
-        return new Account(name, description, groups, disabled, other);
+        return new Account(name, description, groups, disabled, other, generation);
     }
 }

@@ -20,7 +20,8 @@ final class AccountCodec {
             @JsonProperty("groups") List<String> groups,
             @JsonProperty("disabled") boolean disabled,
             @JsonProperty("password") @Nullable String password,
-            @JsonProperty("tokens") @Nullable List<Token> tokens) {}
+            @JsonProperty("tokens") @Nullable List<Token> tokens,
+            @JsonProperty("generation") @JsonInclude(JsonInclude.Include.NON_DEFAULT) int generation) {}
 
     private record Token(
             @JsonProperty("name") String name,
@@ -46,14 +47,14 @@ final class AccountCodec {
         List<String> groups = account.groups().stream().sorted().toList();
         Content content = switch (account.login()) {
             case Account.Password(PasswordHash hash) ->
-                new Content(account.description(), groups, account.disabled(), hash.text(), null);
+                new Content(account.description(), groups, account.disabled(), hash.text(), null, account.generation());
             case Account.Tokens(List<AccessToken> tokens) ->
                 new Content(
                         account.description(),
                         groups,
                         account.disabled(),
                         null,
-                        tokens.stream().map(Token::of).toList());
+                        tokens.stream().map(Token::of).toList(), account.generation());
         };
         try {
             return JSON.writeValueAsBytes(content);
@@ -73,7 +74,7 @@ final class AccountCodec {
                                     : content.tokens().stream()
                                             .map(Token::token)
                                             .toList());
-            return new Account(name, content.description(), Set.copyOf(content.groups()), content.disabled(), login);
+            return new Account(name, content.description(), Set.copyOf(content.groups()), content.disabled(), login, content.generation());
         } catch (IOException e) {
             // Without the cause, whose message may quote a hash.
             throw new IllegalStateException("the account '" + name + "' in the store cannot be read");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,11 @@ final class Accounts {
      * @throws dev.trimtab.engine.failure.FailureException with {@code FailedPrecondition} when nobody would be left who may do everything
      */
     void change(String name, UnaryOperator<Optional<Account>> change) {
+        change(name, change, this::commit);
+    }
+
+    /** The same, where {@code commit} commits the records, and says whether it was first. */
+    void change(String name, UnaryOperator<Optional<Account>> change, Predicate<List<RecordChange>> commit) {
         for (int i = 0; i < ATTEMPTS; i++) {
             StoredRecord turn = store.find(TURN).orElseThrow();
             Optional<StoredRecord> record = store.find(BY_NAME + name);
@@ -97,7 +103,7 @@ final class Accounts {
                     BY_NAME + name,
                     record.map(StoredRecord::version).orElse(RecordChange.ABSENT),
                     next.map(AccountCodec::encode));
-            if (commit(List.of(RecordChange.replace(turn, turn.value()), changed))) {
+            if (commit.test(List.of(RecordChange.replace(turn, turn.value()), changed))) {
                 return;
             }
         }

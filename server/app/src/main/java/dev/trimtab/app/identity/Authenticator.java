@@ -42,9 +42,9 @@ public final class Authenticator {
      * @throws dev.trimtab.engine.failure.FailureException as {@link CredentialVerifier#verify}, or with {@code Unauthenticated} if no
      *     verifier knows the credentials
      */
-    public Identity identify(Credentials credentials) {
+    public Identity identify(Credentials credentials, Origin origin) {
         for (CredentialVerifier verifier : verifiers) {
-            var identity = verifier.verify(credentials);
+            var identity = verifier.verify(credentials, origin);
             if (identity.isPresent()) {
                 return identity.get();
             }
@@ -58,13 +58,13 @@ public final class Authenticator {
 
     /** Who has these credentials; throws as {@link #identify}. */
     public Principal authenticate(Credentials credentials) {
-        return identify(credentials).principal();
+        return identify(credentials, Origin.SERVER).principal();
     }
 
     /** Who sent a request, and from where; throws as {@link #identify}. */
     public Principal authenticate(Credentials credentials, Origin origin) {
         try {
-            return identify(credentials).principal().from(origin);
+            return identify(credentials, origin).principal().from(origin);
         } catch (FailureException e) {
             if (!(credentials instanceof Credentials.None)) {
                 refused(
@@ -87,7 +87,7 @@ public final class Authenticator {
         try {
             T answer = login.get();
             Principal principal =
-                    identify(new Credentials.Bearer(token.apply(answer))).principal();
+                    identify(new Credentials.Bearer(token.apply(answer)), origin).principal();
             audit.record(new AuditEvent(principal.from(origin), Action.SIGN_IN, "login", Outcome.DONE));
             return answer;
         } catch (FailureException e) {

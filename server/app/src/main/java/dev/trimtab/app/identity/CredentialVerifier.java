@@ -1,5 +1,6 @@
 package dev.trimtab.app.identity;
 
+import dev.trimtab.core.authz.Origin;
 import java.util.Optional;
 
 /** Knows one kind of credentials, such as passwords, or the tokens of one issuer. Thread-safe, and asked with every request. */
@@ -12,4 +13,9 @@ public interface CredentialVerifier {
      *     {@code Throttled} for a guesser, or with {@code Unavailable} when they cannot be checked now
      */
     Optional<Identity> verify(Credentials credentials);
+
+    /** The same for credentials that came from {@code origin}, which matters where they can be guessed. */
+    default Optional<Identity> verify(Credentials credentials, Origin origin) {
+        return verify(credentials);
+    }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.app.identity;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -29,15 +30,16 @@ final class Passwords implements CredentialVerifier {
     private static final Duration CHECK_WAIT_MAX = Duration.ofSeconds(2);
 
     private final Accounts accounts;
-    private final SignInThrottle throttle;
+    private final PasswordThrottle throttle;
     private final SignInTurns checks = new SignInTurns(CHECKS_MAX, CHECK_WAIT_MAX);
     private final byte[] digestKey = new byte[32];
-    /** What the password was checked against, by the digest of name and password. */
+    /** What the password was checked against, by the digest of name, password and address. The address is in it so that a guesser
+     * elsewhere cannot try passwords against this cache, past the throttle. */
     private final Cache<String, PasswordHash> verified;
 
     Passwords(Accounts accounts, Clock clock) {
         this.accounts = accounts;
-        this.throttle = new SignInThrottle(clock);
+        this.throttle = new PasswordThrottle(clock);
         this.verified = Caffeine.newBuilder()
                 .maximumSize(VERIFIED_MAX)
                 .expireAfterWrite(VERIFIED_FOR)
@@ -48,18 +50,23 @@ final class Passwords implements CredentialVerifier {
 
     @Override
     public Optional<Identity> verify(Credentials credentials) {
+        return verify(credentials, Origin.SERVER);
+    }
+
+    @Override
+    public Optional<Identity> verify(Credentials credentials, Origin origin) {
         if (!(credentials instanceof Credentials.Basic(String name, String password))) {
             return Optional.empty();
         }
-        Account user = verify(name, password);
+        Account user = verify(name, password, origin);
         return Optional.of(new Identity(new Principal(user.name(), user.groups(), "password"), Optional.empty()));
     }
 
     /** The user with this name and password; throws {@code Unauthenticated} when there is none, {@code Throttled} to a guesser. */
-    Account verify(String name, String password) {
-        String key = digest(name, password);
+    Account verify(String name, String password, Origin origin) {
+        String key = digest(origin.address() + " " + name, password);
         while (true) {
-            PasswordHash checked = verified.get(key, _ -> checks.next(() -> check(name, password)));
+            PasswordHash checked = verified.get(key, _ -> checks.next(() -> check(name, password, origin)));
             Optional<Account> user =
                     accounts.find(name).filter(account -> hash(account).equals(Optional.of(checked)));
             if (user.isPresent()) {
@@ -82,13 +89,17 @@ final class Passwords implements CredentialVerifier {
         return user;
     }
 
-    private PasswordHash check(String name, String password) {
-        throttle.begin(name.length() > 64 ? name.substring(0, 64) : name);
+    private PasswordHash check(String name, String password, Origin origin) {
         Optional<PasswordHash> hash = accounts.find(name).flatMap(Passwords::hash);
+        PasswordThrottle.Attempt attempt = throttle.begin(
+                name.length() > 64 ? name.substring(0, 64) : name,
+                hash.map(PasswordHash::stamp).orElse(""),
+                origin);
         boolean matches = password.length() <= PasswordHash.CHARACTERS_MAX
                 && hash.orElse(PasswordHash.OF_NOBODY).matches(password);
-        throttle.succeeded(hash.filter(_ -> matches).map(_ -> name).orElseThrow(Passwords::wrong));
-        return hash.get();
+        PasswordHash checked = hash.filter(_ -> matches).orElseThrow(Passwords::wrong);
+        throttle.succeeded(attempt);
+        return checked;
     }
 
     private static FailureException wrong() {

@@ -3,6 +3,7 @@ package dev.trimtab.app.identity;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -161,24 +163,32 @@ public final class People {
     }
 
     private static Account changed(Account account, Changes changes) {
+        boolean disabled = changes.disabled().orElse(account.disabled());
         return checked(() -> new Account(
                 account.name(),
                 changes.description().orElse(account.description()),
                 changes.groups().orElse(account.groups()),
-                changes.disabled().orElse(account.disabled()),
-                account.login()));
+                disabled, account.login(), account.generation() + (account.disabled() && !disabled ? 1 : 0)));
     }
 
     private void change(Kind kind, String name, UnaryOperator<Account> change) {
         accounts.change(name, present -> Optional.of(change.apply(require(present, kind, name))));
     }
 
-    public void remove(Principal by, Kind kind, String name) {
+    /**
+     * Removes an account.
+     *
+     * @param commit commits the changes of the records together with whatever else goes with the account; false if somebody else was faster
+     */
+    public void remove(Principal by, Kind kind, String name, Predicate<List<RecordChange>> commit) {
         requireAdministrator(by);
-        accounts.change(name, present -> {
-            require(present, kind, name);
-            return Optional.empty();
-        });
+        accounts.change(
+                name,
+                present -> {
+                    require(present, kind, name);
+                    return Optional.empty();
+                },
+                commit);
     }
 
     /**
@@ -203,7 +213,7 @@ public final class People {
     public void setOwnPassword(Principal user, String present, String next) {
         require(accounts.find(user.subject()), Kind.USER, user.subject());
         try {
-            passwords.verify(user.subject(), present);
+            passwords.verify(user.subject(), present, user.origin());
         } catch (FailureException e) {
             throw e.failure() instanceof Failure.Unauthenticated
                     ? new Failure.Denied("the present password is another one").asException()

@@ -2,6 +2,7 @@ package dev.trimtab.app.identity;
 
 import dev.trimtab.app.identity.Credentials.Basic;
 import dev.trimtab.app.identity.Credentials.Bearer;
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
 import java.util.Optional;
@@ -26,8 +27,8 @@ public final class Sessions implements CredentialVerifier {
      *
      * @throws dev.trimtab.engine.failure.FailureException as {@link CredentialVerifier#verify}
      */
-    public Tokens.Issued login(Basic credentials) {
-        Account user = passwords.verify(credentials.user(), credentials.password());
+    public Tokens.Issued login(Basic credentials, Origin origin) {
+        Account user = passwords.verify(credentials.user(), credentials.password(), origin);
         return tokens.issue(user.name(), stamp(user));
     }
 
@@ -58,8 +59,12 @@ public final class Sessions implements CredentialVerifier {
         return new Identity(new Principal(user.name(), user.groups(), "token"), Optional.of(claims.expires()));
     }
 
-    /** What changes with the user's password; of an account without one nothing that a token could have. */
+    /**
+     * What changes with the user's password, and when the user is enabled again; of an account without a password nothing that a token could
+     * have.
+     */
     private static String stamp(Account account) {
-        return account.login() instanceof Account.Password(PasswordHash hash) ? hash.stamp() : "";
+        String password = account.login() instanceof Account.Password(PasswordHash hash) ? hash.stamp() : "";
+        return account.generation() == 0 ? password : password + "." + account.generation();
     }
 }

@@ -11,7 +11,7 @@ import java.time.InstantSource;
  * Slows down who guesses passwords, or begins sign-ins and never ends them: five attempts are free, then each failed one doubles the wait,
  * from one second up to a minute. A success, or a quarter of an hour without an attempt, starts again.
  *
- * <p>For passwords it goes by the user's name, whether or not there is such a user: an answer must not tell. Who gives no name goes by their
+ * <p>For passwords {@link PasswordThrottle} says what is counted together. Who gives no name goes by their
  * address. An attempt counts as failed from its start, so that a hundred at once do not all count as the first.
  */
 public final class SignInThrottle {

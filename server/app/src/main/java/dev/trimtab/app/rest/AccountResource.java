@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.identity.AccessToken;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.People;
+import dev.trimtab.app.policy.Bindings;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSets;
 import io.javalin.http.Context;
@@ -18,11 +19,13 @@ final class AccountResource {
     private final People people;
     private final People.Kind kind;
     private final ChangeSets changeSets;
+    private final Bindings bindings;
 
-    AccountResource(People people, People.Kind kind, ChangeSets changeSets) {
-        this.people = people;
+    AccountResource(RestServices services, People.Kind kind) {
+        this.people = services.identities().people();
         this.kind = kind;
-        this.changeSets = changeSets;
+        this.changeSets = services.changeSets();
+        this.bindings = new Bindings(services.transactions(), services.reads());
     }
 
     void list(Context ctx, Principal principal) {
@@ -51,7 +54,7 @@ final class AccountResource {
 
     void delete(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        people.remove(principal, kind, name(ctx));
+        people.remove(principal, kind, name(ctx), removal -> bindings.commitWithout(name(ctx), principal, removal));
         changeSets.discardAll(name(ctx));
         ctx.status(204);
     }

@@ -255,13 +255,13 @@ public final class RestServer implements AutoCloseable {
         var rights =
                 new RightsResource(services.authorizer(), services.identities().people());
         routes.get("/api/v1/rights", session.guarded(Action.READ, rights::get));
-        var users = new AccountResource(services.identities().people(), People.Kind.USER, services.changeSets());
+        var users = new AccountResource(services, People.Kind.USER);
         routes.add(
                 "/api/v1/users",
                 Map.of(GET, session.guarded(Action.READ, users::list), POST, session.administers(users::createUser)));
         routes.add("/api/v1/users/{name}", one(users, session));
         routes.add("/api/v1/users/{name}/password", Map.of(PUT, session.administers(users::setPassword)));
-        var programs = new AccountResource(services.identities().people(), People.Kind.SERVICE, services.changeSets());
+        var programs = new AccountResource(services, People.Kind.SERVICE);
         routes.add(
                 "/api/v1/service-accounts",
                 Map.of(

@@ -84,7 +84,7 @@ final class SessionResource {
     boolean isStill(Context ctx, Principal principal) {
         try {
             return authenticator
-                    .identify(credentials(ctx))
+                    .identify(credentials(ctx), origin(ctx))
                     .principal()
                     .from(origin(ctx))
                     .equals(principal);
@@ -126,7 +126,7 @@ final class SessionResource {
 
     private void answerWithToken(Context ctx, Credentials.Basic basic, boolean cookie) {
         Tokens.Issued issued =
-                authenticator.logIn(basic.user(), origin(ctx), () -> sessions.login(basic), Tokens.Issued::token);
+                authenticator.logIn(basic.user(), origin(ctx), () -> sessions.login(basic, origin(ctx)), Tokens.Issued::token);
         ObjectNode body = Json.object();
         if (cookie) {
             setCookie(ctx, issued.token(), Duration.between(Instant.now(), issued.expires()));
@@ -182,7 +182,7 @@ final class SessionResource {
         ArrayNode groups = body.putArray("groups");
         new TreeSet<>(principal.groups()).forEach(groups::add);
         authenticator
-                .identify(credentials(ctx))
+                .identify(credentials(ctx), origin(ctx))
                 .expires()
                 .ifPresent(expires -> body.put("expires", expires.toString()));
         answer(ctx, body);

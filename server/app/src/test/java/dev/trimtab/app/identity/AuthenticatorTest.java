@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.app.identity.Credentials.Basic;
 import dev.trimtab.app.identity.Credentials.Bearer;
 import dev.trimtab.app.identity.Credentials.None;
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ class AuthenticatorTest {
     }
 
     private String token() {
-        return users.identities.sessions().login(OLGA).token();
+        return users.identities.sessions().login(OLGA, Origin.SERVER).token();
     }
 
     @Test
@@ -56,7 +57,7 @@ class AuthenticatorTest {
     @Test
     void wrongPasswordAndWrongTokenAreRefused() {
         failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Basic("olga", "wrong")));
-        failure(Failure.Unauthenticated.class, () -> users.identities.sessions().login(new Basic("olga", "wrong")));
+        failure(Failure.Unauthenticated.class, () -> users.identities.sessions().login(new Basic("olga", "wrong"), Origin.SERVER));
         failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer("wrong")));
         failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer("")));
     }
@@ -80,12 +81,13 @@ class AuthenticatorTest {
         users.change("olga", KnownUsers.disabled(true));
         failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer(second)));
         users.change("olga", KnownUsers.disabled(false));
-        assertThat(authenticator.authenticate(new Bearer(second)).subject()).isEqualTo("olga");
+        failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer(second)));
 
+        String third = token();
         users.remove("olga");
-        failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer(second)));
+        failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer(third)));
         users.add("olga", "reader");
-        failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer(second)));
+        failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer(third)));
     }
 
     @Test

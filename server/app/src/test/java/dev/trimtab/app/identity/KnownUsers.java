@@ -2,9 +2,13 @@ package dev.trimtab.app.identity;
 
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.RecordChange;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +63,15 @@ final class KnownUsers {
     }
 
     void remove(String name) {
-        people().remove(ADMIN, People.Kind.USER, name);
+        people().remove(ADMIN, People.Kind.USER, name, this::commit);
+    }
+
+    boolean commit(List<RecordChange> changes) {
+        return store.commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
+    }
+
+    Principal verifyFrom(String address, String name, String password) {
+        return identities.authenticator().authenticate(new Credentials.Basic(name, password), new Origin("rest", address));
     }
 
     List<String> names(People.Kind kind) {

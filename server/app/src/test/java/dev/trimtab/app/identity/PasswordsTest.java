@@ -154,4 +154,43 @@ class PasswordsTest {
             }
         }
     }
+
+    private void guessUntilThrottled(String address) {
+        for (int i = 0; i < SignInThrottle.FREE_ATTEMPTS; i++) {
+            failure(Failure.Unauthenticated.class, () -> users.verifyFrom(address, "admin", "wrong"));
+        }
+        failure(Failure.Throttled.class, () -> users.verifyFrom(address, "admin", "wrong"));
+    }
+
+    @Test
+    void guesserLocksNobodyOutElsewhereAndGainsNothingFromTheOwnersSignIn() {
+        guessUntilThrottled("2001:db8:0:1::1");
+
+        assertThat(users.verifyFrom("192.0.2.7", "admin", users.adminPassword).subject()).isEqualTo("admin");
+
+        failure(Failure.Throttled.class, () -> users.verifyFrom("2001:db8:0:1::1", "admin", users.adminPassword));
+        failure(Failure.Throttled.class, () -> users.verifyFrom("[2001:db8:0:1::2]", "admin", "wrong"));
+    }
+
+    @Test
+    void newPasswordWorksAtOnceAlsoFromTheGuessersAddress() {
+        guessUntilThrottled("192.0.2.1");
+
+        users.setPassword("admin", "battery staple");
+
+        assertThat(users.verifyFrom("192.0.2.1", "admin", "battery staple").subject()).isEqualTo("admin");
+    }
+
+    @Test
+    void manyAddressesShareOneCountButNotTheOneThatTheOwnerUses() {
+        users.verifyFrom("198.51.100.1", "admin", users.adminPassword);
+        users.clock.advance(Passwords.VERIFIED_FOR.plusSeconds(1));
+        for (int i = 0; i < PasswordThrottle.ADDRESSES_MAX + SignInThrottle.FREE_ATTEMPTS; i++) {
+            String address = "192.0.2." + i;
+            failure(Failure.Unauthenticated.class, () -> users.verifyFrom(address, "admin", "wrong"));
+        }
+
+        failure(Failure.Throttled.class, () -> users.verifyFrom("192.0.2.200", "admin", "wrong"));
+        assertThat(users.verifyFrom("198.51.100.1", "admin", users.adminPassword).subject()).isEqualTo("admin");
+    }
 }

@@ -8,9 +8,11 @@ import static dev.trimtab.app.identity.KnownUsers.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.app.identity.People.Kind;
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +93,7 @@ class PeopleTest {
         failure(Failure.Denied.class, () -> people.require(olga, Kind.USER, "olga"));
         failure(Failure.Denied.class, () -> people.addUser(olga, "x", Optional.empty(), groups()));
         failure(Failure.Denied.class, () -> people.change(olga, Kind.USER, "olga", groups(Account.ADMINISTRATOR)));
-        failure(Failure.Denied.class, () -> people.remove(olga, Kind.USER, "admin"));
+        failure(Failure.Denied.class, () -> people.remove(olga, Kind.USER, "admin", users::commit));
         failure(Failure.Denied.class, () -> people.setPassword(olga, "admin", Optional.empty()));
         failure(Failure.Denied.class, () -> people.addServiceAccount(olga, "ci", groups()));
         failure(Failure.Denied.class, () -> people.addToken(olga, "ci", "x", Duration.ofDays(1)));
@@ -225,5 +227,32 @@ class PeopleTest {
         failure(Failure.NotFound.class, () -> users.remove("nobody"));
         failure(Failure.NotFound.class, () -> users.setPassword("nobody", PASSWORD));
         failure(Failure.NotFound.class, () -> users.change("nobody", groups()));
+    }
+
+    @Test
+    void loginsFromBeforeAUserWasDisabledStayVoid() {
+        users.add("olga", "operator");
+        var olga = new Credentials.Basic("olga", PASSWORD);
+        String old = users.identities.sessions().login(olga, Origin.SERVER).token();
+        users.change("olga", disabled(false));
+        assertThat(users.verify(old).subject()).as("she was not disabled").isEqualTo("olga");
+
+        users.change("olga", disabled(true));
+        users.change("olga", disabled(false));
+
+        failure(Failure.Unauthenticated.class, () -> users.verify(old));
+        String next = users.identities.sessions().login(olga, Origin.SERVER).token();
+        assertThat(users.restarted().authenticator().authenticate(new Credentials.Bearer(next)).subject())
+                .isEqualTo("olga");
+    }
+
+    @Test
+    void accountThatWasStoredWithoutAGenerationIsOfTheFirst() {
+        String stored = "{\"description\":\"\",\"groups\":[\"reader\"],\"disabled\":false,\"tokens\":[]}";
+
+        Account account = AccountCodec.decode("ci", stored.getBytes(StandardCharsets.UTF_8));
+
+        assertThat(account.generation()).isZero();
+        assertThat(AccountCodec.encode(account)).asString(StandardCharsets.UTF_8).isEqualTo(stored);
     }
 }

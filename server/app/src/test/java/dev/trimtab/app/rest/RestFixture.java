@@ -15,6 +15,7 @@ import dev.trimtab.app.workflow.Parts;
 import dev.trimtab.app.workflow.Workflows;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -291,7 +292,7 @@ final class RestFixture implements AutoCloseable {
     String token(String user) {
         return identities
                 .sessions()
-                .login(new Credentials.Basic(user, PASSWORD))
+                .login(new Credentials.Basic(user, PASSWORD), Origin.SERVER)
                 .token();
     }
 
