@@ -12,11 +12,19 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Logs somebody in who confirms it in a browser, on any machine. */
-record DeviceLogin(ApiClient api, PrintWriter screen) {
+record DeviceLogin(ApiClient api, PrintWriter screen, Consumer<Duration> sleep) {
+    /** What the interval grows by when the provider says {@code slow_down}. Source: RFC 8628, section 3.5. */
+    private static final Duration SLOWER = Duration.ofSeconds(5);
+
     /** The server or the provider is busy, while a person may be confirming. */
     private static final Set<Integer> LATER = Set.of(429, 503);
+
+    DeviceLogin(ApiClient api, PrintWriter screen) {
+        this(api, screen, DeviceLogin::pause);
+    }
 
     /** The token and the name; empty if the server has no identity provider, or that is down. */
     Optional<JsonNode> logIn() {
@@ -51,11 +59,14 @@ record DeviceLogin(ApiClient api, PrintWriter screen) {
                 .body(Json.object().put("request", begun.path("request").asText()));
         Duration pause = Duration.ofSeconds(Math.max(1, begun.path("interval").asLong()));
         while (true) {
-            pause(pause);
+            sleep.accept(pause);
             try {
                 Answer answer = api.send(confirmed);
                 if (answer.status() == 200) {
                     return answer.body();
+                }
+                if (answer.body().path("slow-down").asBoolean()) {
+                    pause = pause.plus(SLOWER);
                 }
             } catch (RefusedException e) {
                 if (!LATER.contains(e.problem().status())) {

@@ -103,4 +103,16 @@ class ProviderTokenTest {
     private static Answer beginOnAnotherDevice() {
         return server.sendWith("", "POST", "/api/v1/oidc/device", "");
     }
+
+    @Test
+    void whoPollsTooOftenIsToldToSlowDown() {
+        provider.answerRequestsForTokensWith(400, "{'error': 'authorization_pending'}");
+        Answer pending = server.sendWith("", "POST", "/api/v1/oidc/token", "{'request': 'long'}");
+        provider.answerRequestsForTokensWith(400, "{'error': 'slow_down'}");
+        Answer slower = server.sendWith("", "POST", "/api/v1/oidc/token", "{'request': 'long'}");
+
+        assertThat(List.of(pending.status(), slower.status())).containsOnly(202);
+        assertThat(pending.body().has("slow-down")).isFalse();
+        assertThat(slower.body().path("slow-down").asBoolean()).isTrue();
+    }
 }

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * @param login how it proves who it is
  * @param generation how often it was enabled again; logins of an earlier generation are void
  */
-public record Account(String name, String description, Set<String> groups, boolean disabled, Login login, int generation) {
+public record Account(
+        String name, String description, Set<String> groups, boolean disabled, Login login, int generation) {
     /** Group that may do everything; one user who is not disabled is always in it. */
     public static final String ADMINISTRATOR = "administrator";
 

@@ -21,7 +21,9 @@ final class AccountCodec {
             @JsonProperty("disabled") boolean disabled,
             @JsonProperty("password") @Nullable String password,
             @JsonProperty("tokens") @Nullable List<Token> tokens,
-            @JsonProperty("generation") @JsonInclude(JsonInclude.Include.NON_DEFAULT) int generation) {}
+
+            @JsonProperty("generation") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            int generation) {}
 
     private record Token(
             @JsonProperty("name") String name,
@@ -54,7 +56,8 @@ final class AccountCodec {
                         groups,
                         account.disabled(),
                         null,
-                        tokens.stream().map(Token::of).toList(), account.generation());
+                        tokens.stream().map(Token::of).toList(),
+                        account.generation());
         };
         try {
             return JSON.writeValueAsBytes(content);
@@ -74,7 +77,13 @@ final class AccountCodec {
                                     : content.tokens().stream()
                                             .map(Token::token)
                                             .toList());
-            return new Account(name, content.description(), Set.copyOf(content.groups()), content.disabled(), login, content.generation());
+            return new Account(
+                    name,
+                    content.description(),
+                    Set.copyOf(content.groups()),
+                    content.disabled(),
+                    login,
+                    content.generation());
         } catch (IOException e) {
             // Without the cause, whose message may quote a hash.
             throw new IllegalStateException("the account '" + name + "' in the store cannot be read");

@@ -86,8 +86,8 @@ public final class Authenticator {
     public <T> T logIn(String name, Origin origin, Supplier<T> login, Function<T, String> token) {
         try {
             T answer = login.get();
-            Principal principal =
-                    identify(new Credentials.Bearer(token.apply(answer)), origin).principal();
+            Principal principal = identify(new Credentials.Bearer(token.apply(answer)), origin)
+                    .principal();
             audit.record(new AuditEvent(principal.from(origin), Action.SIGN_IN, "login", Outcome.DONE));
             return answer;
         } catch (FailureException e) {

@@ -168,7 +168,9 @@ public final class People {
                 account.name(),
                 changes.description().orElse(account.description()),
                 changes.groups().orElse(account.groups()),
-                disabled, account.login(), account.generation() + (account.disabled() && !disabled ? 1 : 0)));
+                disabled,
+                account.login(),
+                account.generation() + (account.disabled() && !disabled ? 1 : 0)));
     }
 
     private void change(Kind kind, String name, UnaryOperator<Account> change) {

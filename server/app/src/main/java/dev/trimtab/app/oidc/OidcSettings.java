@@ -2,6 +2,7 @@ package dev.trimtab.app.oidc;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param nameClaim the claim that holds the name of the user; {@code oidc-name-claim}, default {@code preferred_username}
  * @param authorities PEM file of the authorities that may have signed the provider's certificate; {@code oidc-authorities}, default
  *     those that Java trusts
+ * @param scopes what the server asks for when somebody signs in; {@code oidc-scopes}, default {@code openid profile}
  */
 public record OidcSettings(
         URI issuer,
@@ -23,4 +25,9 @@ public record OidcSettings(
         Optional<Path> clientSecret,
         String groupsClaim,
         String nameClaim,
-        Optional<Path> authorities) {}
+        Optional<Path> authorities,
+        List<String> scopes) {
+    public OidcSettings {
+        scopes = List.copyOf(scopes);
+    }
+}

@@ -1,8 +1,5 @@
 package dev.trimtab.app.oidc;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.proc.BadJOSEException;
-import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
 import com.nimbusds.oauth2.sdk.ErrorObject;
@@ -10,37 +7,40 @@ import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
-import com.nimbusds.oauth2.sdk.TokenResponse;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
 import com.nimbusds.oauth2.sdk.auth.Secret;
 import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
-import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationResponse;
 import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
-import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
-import com.nimbusds.openid.connect.sdk.Nonce;
-import com.nimbusds.openid.connect.sdk.OIDCScopeValue;
-import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
-import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** The server as a client of the provider: what it asks there in the name of people. Thread-safe. */
 final class ProviderClient {
-    private static final Scope SCOPE = new Scope(OIDCScopeValue.OPENID, OIDCScopeValue.PROFILE);
+    static final String SLOW_DOWN = "slow_down";
+
+    /** With which providers refuse: RFC 6749 has the first two, and some use the others. */
+    private static final Set<Integer> REFUSING = Set.of(400, 401, 403, 428);
+
+    private static final Set<String> TEMPORARY = Set.of("server_error", "temporarily_unavailable");
 
     private final Provider provider;
     private final ProviderHttp http;
     private final ClientID id;
     private final Optional<ClientAuthentication> secret;
-    private final IDTokenValidator idTokens;
+    private final Scope scope;
 
     /** The provider says no: to a code, a session that has ended, somebody who has not confirmed yet. */
     static final class RefusedException extends Exception {
@@ -54,8 +54,13 @@ final class ProviderClient {
             this.code = String.valueOf(error.getCode());
         }
 
+        RefusedException(String reason) {
+            super(reason);
+            this.code = "invalid_token";
+        }
+
         RefusedException(Exception cause) {
-            super(cause);
+            super(cause.getMessage(), cause);
             this.code = "invalid_token";
         }
 
@@ -75,16 +80,12 @@ final class ProviderClient {
                         id,
                         new Secret(
                                 Files.readString(settings.clientSecret().get()).strip())));
-        this.idTokens = new IDTokenValidator(
-                new Issuer(settings.issuer()),
-                id,
-                new JWSVerificationKeySelector<>(ProviderTokens.ALGORITHMS, provider),
-                null);
+        this.scope = Scope.parse(settings.scopes());
     }
 
     /** Where somebody proves who they are, before the provider sends them to {@code back}. */
     URI signInPage(BegunSignIn begun) throws IOException {
-        return new AuthenticationRequest.Builder(new ResponseType("code"), SCOPE, id, begun.back())
+        return new AuthenticationRequest.Builder(new ResponseType("code"), scope, id, begun.back())
                 .endpointURI(provider.metadata().getAuthorizationEndpointURI())
                 .state(begun.state())
                 .nonce(begun.nonce())
@@ -106,23 +107,34 @@ final class ProviderClient {
                 ? new TokenRequest.Builder(endpoint, secret.get(), grant).build()
                 : new TokenRequest.Builder(endpoint, id, grant).build();
         try {
-            TokenResponse answer = OIDCTokenResponseParser.parse(http.send(request.toHTTPRequest()));
-            if (!answer.indicatesSuccess()) {
-                throw new RefusedException(answer.toErrorResponse().getErrorObject());
-            }
-            return answer.toSuccessResponse().getTokens().toOIDCTokens();
+            return OIDCTokenResponse.parse(send(request.toHTTPRequest())).getOIDCTokens();
         } catch (ParseException e) {
             throw new IOException("the provider's answer is not one: " + e.getMessage(), e);
         }
     }
 
-    /** Whether an ID token answers the question in which {@code nonce} was. */
-    void requireAnswerTo(Nonce nonce, JWT idToken) throws RefusedException {
-        try {
-            idTokens.validate(idToken, nonce);
-        } catch (BadJOSEException | JOSEException e) {
-            throw new RefusedException(e);
+    /**
+     * The provider's refusal.
+     *
+     * @throws IOException if the answer is no error of OAuth: then a proxy has answered, or the provider cannot answer now
+     */
+    private static RefusedException refusal(HTTPResponse answer) throws IOException {
+        ErrorObject error = ErrorObject.parse(answer);
+        String code = Objects.requireNonNullElse(error.getCode(), "");
+        boolean refuses =
+                REFUSING.contains(answer.getStatusCode()) && code.matches("[a-z_]+") && !TEMPORARY.contains(code);
+        if (!refuses && !code.equals(SLOW_DOWN)) {
+            throw new IOException("the provider's address answers with status " + answer.getStatusCode());
         }
+        return new RefusedException(error);
+    }
+
+    private HTTPResponse send(HTTPRequest request) throws IOException, RefusedException {
+        HTTPResponse answer = http.send(request);
+        if (answer.getStatusCode() != HTTPResponse.SC_OK) {
+            throw refusal(answer);
+        }
+        return answer;
     }
 
     /** Begins a sign-in on another device. Source: RFC 8628. */
@@ -133,19 +145,16 @@ final class ProviderClient {
         }
         var request = secret.isPresent()
                 ? new DeviceAuthorizationRequest.Builder(secret.get())
+                        .customParameter("client_id", id.getValue()) // some providers look for it only in the form
                         .endpointURI(endpoint)
-                        .scope(SCOPE)
+                        .scope(scope)
                         .build()
                 : new DeviceAuthorizationRequest.Builder(id)
                         .endpointURI(endpoint)
-                        .scope(SCOPE)
+                        .scope(scope)
                         .build();
         try {
-            var answer = DeviceAuthorizationResponse.parse(http.send(request.toHTTPRequest()));
-            if (!answer.indicatesSuccess()) {
-                throw new RefusedException(answer.toErrorResponse().getErrorObject());
-            }
-            return answer.toSuccessResponse();
+            return DeviceAuthorizationSuccessResponse.parse(send(request.toHTTPRequest()));
         } catch (ParseException e) {
             throw new IOException("the provider's answer is not one: " + e.getMessage(), e);
         }

@@ -3,8 +3,10 @@ package dev.trimtab.app.oidc;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import dev.trimtab.app.identity.CredentialVerifier;
 import dev.trimtab.app.identity.Credentials;
@@ -18,13 +20,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Who is signed in through the provider, in the portal or on the command line. They have a random text; the provider's tokens stay here.
  *
- * <p>Whenever the access token has expired, the provider is asked for the next one. So it decides how long a session lasts, and changed groups
+ * <p>The ID token says who they are. Whenever it or the access token has expired, the provider is asked for the next ones. So it decides how long a session lasts, and changed groups
  * take effect within minutes. While it cannot be asked, sessions go on for half an hour. They end with this process. Thread-safe.
  */
 final class ProviderSessions implements CredentialVerifier {
@@ -32,6 +39,7 @@ final class ProviderSessions implements CredentialVerifier {
     private static final int COUNT_MAX = 10_000;
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(30);
     private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Duration UNKNOWN_LIFETIME = Duration.ofMinutes(5);
 
     private final ProviderClient client;
     private final ProviderTokens tokens;
@@ -46,9 +54,22 @@ final class ProviderSessions implements CredentialVerifier {
         this.clock = clock;
     }
 
-    /** Gives whoever these tokens are for a session, and its text. */
-    String begin(OIDCTokens of) {
-        var session = new Session(of);
+    /**
+     * Gives whoever these tokens are for a session, and its text.
+     *
+     * @param nonce that the ID token has to have; empty where none was sent
+     */
+    String begin(OIDCTokens of, Optional<Nonce> nonce) throws IOException, ProviderClient.RefusedException {
+        JWT idToken = of.getIDToken();
+        if (idToken == null) {
+            throw new ProviderClient.RefusedException("its answer has no ID token");
+        }
+        JWTClaimsSet claims = tokens.ofIdToken(idToken);
+        if (nonce.isPresent() && !nonce.get().getValue().equals(claims.getClaim("nonce"))) {
+            throw new ProviderClient.RefusedException("its ID token answers another sign-in");
+        }
+        var session = new Session(idToken, claims.getSubject());
+        session.take(of);
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
         String text = BEGINNING + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
@@ -60,7 +81,7 @@ final class ProviderSessions implements CredentialVerifier {
     Optional<JWT> end(String text) {
         Optional<Session> ended = Optional.ofNullable(sessions.getIfPresent(text));
         sessions.invalidate(text);
-        return ended.flatMap(session -> Optional.ofNullable(session.idToken));
+        return ended.map(session -> session.idToken);
     }
 
     @Override
@@ -86,19 +107,17 @@ final class ProviderSessions implements CredentialVerifier {
 
     /** One person's tokens. */
     private final class Session {
-        private final @Nullable JWT idToken;
+        private final JWT idToken;
+        private final String subject;
         private @Nullable RefreshToken refresh;
-        private Principal principal;
-        private Instant renewal;
-        private Instant end;
+        private Map<String, Object> ofIdToken = Map.of();
+        private Principal principal = new Principal("", Set.of(), "oidc");
+        private Instant renewal = Instant.MIN;
+        private Instant end = Instant.MIN;
 
-        Session(OIDCTokens first) {
-            idToken = first.getIDToken();
-            Identity identity = tokens.identity(first.getAccessToken().getValue());
-            refresh = first.getRefreshToken();
-            principal = identity.principal();
-            renewal = identity.expires().orElseThrow();
-            end = renewal.plus(OUTAGE_MAX);
+        Session(JWT idToken, String subject) {
+            this.idToken = idToken;
+            this.subject = subject;
         }
 
         synchronized Principal principal() throws ProviderClient.RefusedException {
@@ -118,14 +137,47 @@ final class ProviderSessions implements CredentialVerifier {
 
         private void renew() throws IOException, ProviderClient.RefusedException {
             if (refresh == null) {
-                throw ended();
+                throw new ProviderClient.RefusedException("it gave no refresh token");
             }
-            OIDCTokens next = client.tokens(new RefreshTokenGrant(refresh));
-            Identity identity = tokens.identity(next.getAccessToken().getValue());
-            refresh = next.getRefreshToken() == null ? refresh : next.getRefreshToken();
-            principal = identity.principal();
-            renewal = identity.expires().orElseThrow();
+            take(client.tokens(new RefreshTokenGrant(refresh)));
+        }
+
+        /**
+         * The ID token says who it is. A claim that it lacks is taken from the access token, if that is a JWT for this server: Keycloak can
+         * be set to put the groups only there. An answer to a refresh may have no ID token (OpenID Connect Core, section 12.2).
+         */
+        synchronized void take(OIDCTokens next) throws IOException, ProviderClient.RefusedException {
+            refresh = next.getRefreshToken() == null ? refresh : next.getRefreshToken(); // the one before may be void
+            Optional<JWTClaimsSet> id =
+                    next.getIDToken() == null ? Optional.empty() : Optional.of(tokens.ofIdToken(next.getIDToken()));
+            if (id.isPresent() && !subject.equals(id.get().getSubject())) {
+                throw new ProviderClient.RefusedException("its ID token is of somebody else");
+            }
+            Optional<JWTClaimsSet> access = tokens.ofAccessToken(
+                            next.getAccessToken().getValue())
+                    .filter(claims -> subject.equals(claims.getSubject()));
+
+            ofIdToken = id.map(JWTClaimsSet::toJSONObject).orElse(ofIdToken);
+            Map<String, Object> claims = new HashMap<>(ofIdToken);
+            access.ifPresent(more -> claims.putAll(more.toJSONObject()));
+            id.ifPresent(_ -> claims.putAll(ofIdToken));
+            principal = tokens.principal(claims);
+            renewal = expiry(next, Stream.concat(id.stream(), access.stream()));
             end = renewal.plus(OUTAGE_MAX);
+        }
+
+        /** When the first of the tokens expires. */
+        private Instant expiry(OIDCTokens next, Stream<JWTClaimsSet> verified) {
+            Instant now = clock.instant();
+            long seconds = next.getAccessToken().getLifetime();
+            Instant first = Stream.concat(
+                            verified.map(claims -> claims.getExpirationTime().toInstant()),
+                            seconds > 0
+                                    ? Stream.of(now.plusSeconds(Math.min(seconds, Integer.MAX_VALUE)))
+                                    : Stream.empty())
+                    .min(Comparator.naturalOrder())
+                    .orElse(now.plus(UNKNOWN_LIFETIME));
+            return first.isBefore(now.plus(RETRY)) ? now.plus(RETRY) : first;
         }
     }
 }

@@ -15,7 +15,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Signs people in through the provider: in this browser with a code (OpenID Connect Core, section 3.1; PKCE, RFC 7636), or on another device
@@ -27,7 +26,6 @@ public final class SignIns {
     private static final int QUESTIONS_MAX = 8;
 
     private static final Duration QUESTION_WAIT_MAX = Duration.ofSeconds(2);
-    private static final Set<String> NOT_YET = Set.of("authorization_pending", "slow_down");
 
     private final ProviderClient client;
     private final ProviderSessions sessions;
@@ -77,6 +75,19 @@ public final class SignIns {
         }
     }
 
+    /**
+     * Whether a person has confirmed on the other device.
+     *
+     * @param session the text of their session; empty if they have not yet
+     * @param slowDown whether the provider wants five seconds more between all further polls (RFC 8628, section 3.5)
+     */
+    public record Poll(Optional<String> session, boolean slowDown) {
+        @Override
+        public String toString() {
+            return "Poll[..., slowDown=" + slowDown + "]";
+        }
+    }
+
     SignIns(ProviderClient client, ProviderSessions sessions, InstantSource clock) {
         this.client = client;
         this.sessions = sessions;
@@ -111,8 +122,7 @@ public final class SignIns {
         return askInTurn(codes, () -> {
             OIDCTokens tokens =
                     client.tokens(new AuthorizationCodeGrant(new AuthorizationCode(code), one.back(), one.verifier()));
-            client.requireAnswerTo(one.nonce(), tokens.getIDToken());
-            return new Finished(sessions.begin(tokens), one.page());
+            return new Finished(sessions.begin(tokens, Optional.of(one.nonce())), one.page());
         });
     }
 
@@ -141,20 +151,21 @@ public final class SignIns {
      * Asks whether a person has confirmed on the other device.
      *
      * @param from the address of who asks
-     * @return the text of their session; empty if they have not yet
      * @throws FailureException with {@code Unauthenticated} if they refused, or too much time has passed
      */
-    public Optional<String> finishOnOtherDevice(String request, String from) {
+    public Poll finishOnOtherDevice(String request, String from) {
         return askInTurn(deviceEnds, () -> {
             try {
-                String session = sessions.begin(client.tokens(new DeviceCodeGrant(new DeviceCode(request))));
+                OIDCTokens tokens = client.tokens(new DeviceCodeGrant(new DeviceCode(request)));
+                String session = sessions.begin(tokens, Optional.empty());
                 devices.succeeded(from);
-                return Optional.of(session);
+                return new Poll(Optional.of(session), false);
             } catch (ProviderClient.RefusedException e) {
-                if (NOT_YET.contains(e.code())) {
-                    return Optional.empty();
-                }
-                throw e;
+                return switch (e.code()) {
+                    case "authorization_pending" -> new Poll(Optional.empty(), false);
+                    case ProviderClient.SLOW_DOWN -> new Poll(Optional.empty(), true);
+                    default -> throw e;
+                };
             }
         });
     }

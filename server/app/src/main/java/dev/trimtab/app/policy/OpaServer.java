@@ -15,6 +15,7 @@ import dev.failsafe.FailsafeExecutor;
 import dev.failsafe.Timeout;
 import dev.trimtab.core.authz.PolicyDecision;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 
 /**
@@ -34,9 +35,7 @@ final class OpaServer implements PolicyEngine {
     private final FailsafeExecutor<JsonNode> guard;
 
     OpaServer(OpaSettings settings) {
-        var client = HttpClient.newBuilder().connectTimeout(settings.timeout()).build();
-        server = new OpaQueryClient(
-                new OpaRestClient(new OpaConfiguration(settings.url().toString()), client, JSON));
+        server = new OpaQueryClient(client(settings));
         Timeout<JsonNode> limit =
                 Timeout.<JsonNode>builder(settings.timeout()).withInterrupt().build();
         CircuitBreaker<JsonNode> breaker = CircuitBreaker.<JsonNode>builder()
@@ -44,6 +43,20 @@ final class OpaServer implements PolicyEngine {
                 .withDelay(LEFT_ALONE)
                 .build();
         guard = Failsafe.with(breaker, limit);
+    }
+
+    private static OpaRestClient client(OpaSettings settings) {
+        HttpClient.Builder http = HttpClient.newBuilder().connectTimeout(settings.timeout());
+        settings.tls().ifPresent(http::sslContext);
+        return new OpaRestClient(new OpaConfiguration(settings.url().toString()), http.build(), JSON) {
+            @Override
+            public HttpRequest.Builder getBasicRequestBuilder(String endpoint) {
+                HttpRequest.Builder request = super.getBasicRequestBuilder(endpoint);
+                settings.token()
+                        .ifPresent(file -> request.header("Authorization", "Bearer " + OpaSettings.token(file)));
+                return request;
+            }
+        };
     }
 
     @Override

@@ -125,9 +125,10 @@ final class ProviderResource {
         if (request.isBlank()) {
             throw Json.malformed("'request' in the body is empty");
         }
-        Optional<String> session = known.finishOnOtherDevice(request, ctx.ip());
-        ctx.status(session.isPresent() ? 200 : 202);
-        SessionResource.answer(ctx, session.map(token -> loggedIn(ctx, token)).orElseGet(Json::object));
+        SignIns.Poll poll = known.finishOnOtherDevice(request, ctx.ip());
+        ObjectNode body = poll.session().map(token -> loggedIn(ctx, token)).orElseGet(Json::object);
+        ctx.status(poll.session().isPresent() ? 200 : 202);
+        SessionResource.answer(ctx, poll.slowDown() ? body.put("slow-down", true) : body);
     }
 
     private ObjectNode loggedIn(Context ctx, String session) {

@@ -125,8 +125,8 @@ final class SessionResource {
     }
 
     private void answerWithToken(Context ctx, Credentials.Basic basic, boolean cookie) {
-        Tokens.Issued issued =
-                authenticator.logIn(basic.user(), origin(ctx), () -> sessions.login(basic, origin(ctx)), Tokens.Issued::token);
+        Tokens.Issued issued = authenticator.logIn(
+                basic.user(), origin(ctx), () -> sessions.login(basic, origin(ctx)), Tokens.Issued::token);
         ObjectNode body = Json.object();
         if (cookie) {
             setCookie(ctx, issued.token(), Duration.between(Instant.now(), issued.expires()));

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -326,11 +327,24 @@ public record ServerConfig(
                     file("oidc-client-secret"),
                     text("oidc-groups-claim", "groups"),
                     text("oidc-name-claim", "preferred_username"),
-                    file("oidc-authorities"));
+                    file("oidc-authorities"),
+                    scopes("oidc-scopes"));
             if (issuer == null && values.keySet().stream().anyMatch(key -> key.startsWith("oidc-"))) {
                 throw new StartException("setting oidc-issuer is missing, and the other settings of oidc need it");
             }
             return Optional.of(oidc).filter(_ -> issuer != null);
+        }
+
+        /** Scopes of OAuth with spaces or commas between them. */
+        private List<String> scopes(String key) {
+            String text = text(key, "openid profile");
+            List<String> scopes = List.of(text.split("[\\s,]+", -1));
+            if (!scopes.contains("openid")
+                    || !scopes.stream().allMatch(scope -> scope.matches("[!#-\\[\\]-~]{1,200}"))) {
+                throw new StartException("setting " + key + " is '" + text
+                        + "'; it must be scopes with openid among them, such as: openid profile groups");
+            }
+            return scopes;
         }
 
         /** The address of a server that decides who may do what: whoever can change its answers may do everything. */
@@ -358,9 +372,32 @@ public record ServerConfig(
             @Nullable String url = optional("opa-url");
             var timeout = Duration.ofMillis(number("opa-timeout-ms", 10, 60_000, 1000));
             var keptFor = Duration.ofSeconds(number("opa-cache-seconds", 1, 3600, 10));
-            return Optional.ofNullable(url)
-                    .map(text -> new OpaSettings(
-                            trusted("opa-url", text, "https://opa.example.org:8181"), timeout, keptFor));
+            Optional<Path> token = file("opa-token");
+            Optional<Path> authorities = file("opa-authorities");
+            Optional<Path> certificate = file("opa-certificate");
+            Optional<Path> key = file("opa-key");
+            boolean hasTls = authorities.isPresent() || certificate.isPresent() || key.isPresent();
+            if (url == null) {
+                if (hasTls || token.isPresent()) {
+                    throw new StartException("setting opa-url is missing, and the credentials for OPA need it");
+                }
+                return Optional.empty();
+            }
+            URI address = trusted("opa-url", url, "https://opa.example.org:8181");
+            if (hasTls && !address.getScheme().equals("https")) {
+                throw new StartException("settings opa-authorities and opa-certificate need an opa-url with https");
+            }
+            if (certificate.isPresent() != key.isPresent()) {
+                throw new StartException("settings opa-certificate and opa-key go together; one is missing");
+            }
+            try {
+                var _ = token.map(OpaSettings::token); // finds out now what is wrong with it
+            } catch (IllegalStateException e) {
+                throw new StartException("setting opa-token: " + e.getMessage(), e);
+            }
+            Optional<PemTls> own = certificate.map(file -> PemTls.read(file, key.orElseThrow()));
+            Optional<SSLContext> tls = hasTls ? Optional.of(ClientTls.context(authorities, own)) : Optional.empty();
+            return Optional.of(new OpaSettings(address, timeout, keptFor, token, tls));
         }
 
         PluginConfig plugins() {

@@ -169,7 +169,12 @@ paths:
         '202':
           description: It is not confirmed yet.
           content:
-            application/json: {schema: {type: object}}
+            application/json:
+              schema:
+                title: DeviceTokenPending
+                type: object
+                properties:
+                  slow-down: {type: boolean, description: Wait five seconds longer before this and each further poll.}
         '429': {$ref: '#/components/responses/Throttled'}
   /api/v1/logout:
     post:
@@ -1655,6 +1660,7 @@ components:
         what: {type: array, items: {type: string}, maxItems: 20}
         count: {type: integer, description: 'How many things it was; `what` has the first ones.'}
         transaction: {type: integer, format: int64}
+        recovered: {type: boolean, description: 'Made from the transaction, because its event was lost; `method`, `edge` and `address` are empty.'}
         previous: {type: string, description: The hash of the event before.}
         hash: {type: string}
     Me:

@@ -57,7 +57,9 @@ class AuthenticatorTest {
     @Test
     void wrongPasswordAndWrongTokenAreRefused() {
         failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Basic("olga", "wrong")));
-        failure(Failure.Unauthenticated.class, () -> users.identities.sessions().login(new Basic("olga", "wrong"), Origin.SERVER));
+        failure(
+                Failure.Unauthenticated.class,
+                () -> users.identities.sessions().login(new Basic("olga", "wrong"), Origin.SERVER));
         failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer("wrong")));
         failure(Failure.Unauthenticated.class, () -> authenticator.authenticate(new Bearer("")));
     }

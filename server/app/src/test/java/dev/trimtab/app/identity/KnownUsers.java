@@ -71,7 +71,9 @@ final class KnownUsers {
     }
 
     Principal verifyFrom(String address, String name, String password) {
-        return identities.authenticator().authenticate(new Credentials.Basic(name, password), new Origin("rest", address));
+        return identities
+                .authenticator()
+                .authenticate(new Credentials.Basic(name, password), new Origin("rest", address));
     }
 
     List<String> names(People.Kind kind) {

@@ -166,7 +166,8 @@ class PasswordsTest {
     void guesserLocksNobodyOutElsewhereAndGainsNothingFromTheOwnersSignIn() {
         guessUntilThrottled("2001:db8:0:1::1");
 
-        assertThat(users.verifyFrom("192.0.2.7", "admin", users.adminPassword).subject()).isEqualTo("admin");
+        assertThat(users.verifyFrom("192.0.2.7", "admin", users.adminPassword).subject())
+                .isEqualTo("admin");
 
         failure(Failure.Throttled.class, () -> users.verifyFrom("2001:db8:0:1::1", "admin", users.adminPassword));
         failure(Failure.Throttled.class, () -> users.verifyFrom("[2001:db8:0:1::2]", "admin", "wrong"));
@@ -178,7 +179,8 @@ class PasswordsTest {
 
         users.setPassword("admin", "battery staple");
 
-        assertThat(users.verifyFrom("192.0.2.1", "admin", "battery staple").subject()).isEqualTo("admin");
+        assertThat(users.verifyFrom("192.0.2.1", "admin", "battery staple").subject())
+                .isEqualTo("admin");
     }
 
     @Test
@@ -191,6 +193,8 @@ class PasswordsTest {
         }
 
         failure(Failure.Throttled.class, () -> users.verifyFrom("192.0.2.200", "admin", "wrong"));
-        assertThat(users.verifyFrom("198.51.100.1", "admin", users.adminPassword).subject()).isEqualTo("admin");
+        assertThat(users.verifyFrom("198.51.100.1", "admin", users.adminPassword)
+                        .subject())
+                .isEqualTo("admin");
     }
 }

@@ -242,7 +242,10 @@ class PeopleTest {
 
         failure(Failure.Unauthenticated.class, () -> users.verify(old));
         String next = users.identities.sessions().login(olga, Origin.SERVER).token();
-        assertThat(users.restarted().authenticator().authenticate(new Credentials.Bearer(next)).subject())
+        assertThat(users.restarted()
+                        .authenticator()
+                        .authenticate(new Credentials.Bearer(next))
+                        .subject())
                 .isEqualTo("olga");
     }
 
@@ -253,6 +256,8 @@ class PeopleTest {
         Account account = AccountCodec.decode("ci", stored.getBytes(StandardCharsets.UTF_8));
 
         assertThat(account.generation()).isZero();
-        assertThat(AccountCodec.encode(account)).asString(StandardCharsets.UTF_8).isEqualTo(stored);
+        assertThat(AccountCodec.encode(account))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(stored);
     }
 }

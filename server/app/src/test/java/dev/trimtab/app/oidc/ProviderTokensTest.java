@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.nimbusds.jwt.JWTClaimsSet;
 import dev.trimtab.app.identity.CredentialVerifier;
 import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.identity.Identity;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +47,8 @@ class ProviderTokensTest {
                 Optional.empty(),
                 "groups",
                 "preferred_username",
-                Optional.empty());
+                Optional.empty(),
+                List.of("openid", "groups", "offline_access"));
         return OpenIdConnect.open(settings, now::get);
     }
 
@@ -190,16 +193,113 @@ class ProviderTokensTest {
         OpenIdConnect oidc = connect(provider.issuer());
         CredentialVerifier sessions = oidc.verifiers().getFirst();
         var session = new Credentials.Bearer(
-                oidc.signIns().finishOnOtherDevice("long", "").orElseThrow());
+                oidc.signIns().finishOnOtherDevice("long", "").session().orElseThrow());
 
-        provider.answerRequestsForTokensWith(502);
         advance(Duration.ofMinutes(10));
-        assertThat(sessions.verify(session)).isPresent();
+        for (int status : List.of(502, 404, 403, 400, 302)) {
+            for (String page : List.of("<html>no route</html>", "{'error': 'Not Found'}")) {
+                provider.answerRequestsForTokensWith(status, page);
+                advance(Duration.ofMinutes(1));
+                assertThat(sessions.verify(session)).as("%d %s", status, page).isPresent();
+            }
+        }
 
         advance(Duration.ofMinutes(30));
         assertThatThrownBy(() -> sessions.verify(session)).hasMessageContaining("the identity provider");
 
-        provider.answerRequestsForTokensWith(400);
+        provider.answerRequestsForTokensWith(400, "{'error': 'invalid_grant'}");
         assertThatThrownBy(() -> sessions.verify(session)).hasMessageContaining("the session has ended");
+    }
+
+    /** Signs in on another device, and tells who has the session whenever it is asked. */
+    private Supplier<Principal> signIn() {
+        OpenIdConnect oidc = connect(provider.issuer());
+        var session = new Credentials.Bearer(
+                oidc.signIns().finishOnOtherDevice("long", "").session().orElseThrow());
+        return () -> oidc.verifiers().getFirst().verify(session).orElseThrow().principal();
+    }
+
+    private static JWTClaimsSet.Builder forADay(JWTClaimsSet.Builder claims) {
+        return claims.expirationTime(Date.from(START.plus(Duration.ofDays(1))));
+    }
+
+    @Test
+    void sessionIsOfWhomTheIdTokenNamesAlsoIfTheAccessTokenIsOpaque() {
+        provider.issue("opaque", provider.idToken(claims -> claims));
+        Supplier<Principal> session = signIn();
+        assertThat(session.get()).isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+
+        provider.issue("opaque", provider.idToken(claims -> forADay(claims).claim("groups", "reader")));
+        advance(Duration.ofMinutes(6));
+        assertThat(session.get().groups()).containsExactly("reader");
+
+        provider.issue("opaque", "");
+        advance(Duration.ofMinutes(6));
+        assertThat(session.get().groups())
+                .as("a refresh need not give an ID token")
+                .containsExactly("reader");
+
+        provider.issue("opaque", provider.idToken(claims -> forADay(claims).subject("another")));
+        advance(Duration.ofMinutes(6));
+        assertThatThrownBy(session::get).hasMessageContaining("the session has ended");
+    }
+
+    /** Dex makes its access tokens as it makes ID tokens, with an at_hash. */
+    @Test
+    void providerWhoseAccessTokensAreIdTokensSignsPeopleInAndItsTokensOpenNothing() {
+        String access = provider.idToken(claims -> claims.claim("at_hash", "first"));
+        provider.issue(access, provider.idToken(claims -> claims.claim("at_hash", "second")));
+
+        assertThat(signIn().get().groups()).containsExactly("operator");
+        assertThat(refusal(access).message()).contains("ID token");
+    }
+
+    @Test
+    void groupsThatOnlyTheAccessTokenHasCount() {
+        provider.issue(provider.token(), provider.idToken(claims -> claims.claim("groups", null)));
+        assertThat(signIn().get().groups()).containsExactly("operator");
+
+        provider.issue(provider.forged(), provider.idToken(claims -> claims.claim("groups", null)));
+        assertThat(signIn().get().groups()).isEmpty();
+    }
+
+    @Test
+    void nobodySignsInWithoutAGoodIdToken() {
+        for (String wrong : List.of(
+                "",
+                provider.forged(),
+                provider.unsigned(),
+                provider.idToken(claims -> claims.audience("other")),
+                provider.idToken(claims -> claims.claim("azp", "other")))) {
+            provider.issue(provider.token(), wrong);
+            assertThatThrownBy(this::signIn).hasMessageContaining("refuses the sign-in");
+        }
+    }
+
+    @Test
+    void idTokenIsNoBearerTokenAlsoWithoutAtHash() {
+        assertThat(List.of(
+                        provider.idToken(claims -> claims),
+                        provider.idToken(claims -> claims.claim("nonce", "n")),
+                        provider.token(claims -> claims.claim("typ", "ID")),
+                        provider.token(claims -> claims.claim("token_use", "id"))))
+                .allSatisfy(token -> assertThat(refusal(token).message()).contains("ID token"));
+        assertThat(identity(provider.idToken(claims -> claims.claim("typ", "Bearer")))
+                        .principal()
+                        .subject())
+                .isEqualTo("olga");
+    }
+
+    @Test
+    void scopesAreThoseOfTheSettings() {
+        SignIns signIns = connect(provider.issuer()).signIns();
+
+        signIns.beginOnOtherDevice("");
+
+        assertThat(provider.deviceRequest()).contains("scope=openid+groups+offline_access");
+        assertThat(signIns.begin(URI.create("http://127.0.0.1/back"), "/")
+                        .provider()
+                        .toString())
+                .containsPattern("scope=openid(\\+|%20)groups");
     }
 }

@@ -23,6 +23,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** A provider that answers through HTTP what a client of OpenID Connect asks first, and signs any token that a test wants. */
@@ -32,6 +33,10 @@ public final class TestProvider implements AutoCloseable {
     private final AtomicInteger devices = new AtomicInteger();
     private volatile ECKey key = newKey();
     private volatile int tokenStatus = 200;
+    private volatile String tokenError = "";
+    private volatile Supplier<String> accessTokens = this::token;
+    private volatile Supplier<String> idTokens = () -> idToken(claims -> claims);
+    private volatile String deviceRequest = "";
     private HttpServer server;
 
     public TestProvider(Instant now) throws IOException {
@@ -50,24 +55,45 @@ public final class TestProvider implements AutoCloseable {
         });
         started.createContext("/device", exchange -> {
             devices.incrementAndGet();
+            deviceRequest = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             answer(exchange, """
                     {"device_code": "long", "user_code": "short", "verification_uri": "%s/confirm", "expires_in": 600}""".formatted(issuer()));
         });
         started.createContext("/keys", exchange -> answer(exchange, new JWKSet(key.toPublicJWK()).toString()));
         started.createContext(
-                "/token", exchange -> answer(exchange, tokenStatus, tokenStatus == 200 ? tokens() : "{}"));
+                "/token", exchange -> answer(exchange, tokenStatus, tokenStatus == 200 ? tokens() : tokenError));
         started.createContext("/realms", exchange -> answer(exchange, 404, "{\"error\": \"Realm does not exist\"}"));
         started.start();
         return started;
     }
 
     private String tokens() {
-        return "{\"token_type\": \"Bearer\", \"refresh_token\": \"again\", \"access_token\": \"" + token() + "\"}";
+        String idToken = idTokens.get();
+        return """
+                {"token_type": "Bearer", "refresh_token": "again", "expires_in": 300, "access_token": "%s"%s}""".formatted(accessTokens.get(), idToken.isEmpty() ? "" : ", \"id_token\": \"" + idToken + "\"");
     }
 
-    /** Gives no tokens from now on, but this status. */
-    void answerRequestsForTokensWith(int status) {
+    /** Gives these tokens from now on; an empty ID token is left out. */
+    void issue(String accessToken, String idToken) {
+        tokenStatus = 200;
+        accessTokens = () -> accessToken;
+        idTokens = () -> idToken;
+    }
+
+    /** Gives no tokens from now on, but this status and body. */
+    public void answerRequestsForTokensWith(int status, String body) {
         tokenStatus = status;
+        tokenError = body.replace('\'', '"');
+    }
+
+    /** The form with which the last sign-in on another device was begun. */
+    String deviceRequest() {
+        return deviceRequest;
+    }
+
+    /** An ID token of {@code olga} that has only the claims that it must have, and her name and groups. */
+    public String idToken(UnaryOperator<JWTClaimsSet.Builder> change) {
+        return token(claims -> change.apply(claims.claim("scope", null)));
     }
 
     private static void answer(HttpExchange exchange, String body) throws IOException {
@@ -126,6 +152,7 @@ public final class TestProvider implements AutoCloseable {
                         .issuer(issuer())
                         .audience("trimtab")
                         .subject("4711")
+                        .claim("scope", "openid profile")
                         .claim("preferred_username", "olga")
                         .claim("groups", List.of("operator"))
                         .expirationTime(Date.from(now.plusSeconds(300))))

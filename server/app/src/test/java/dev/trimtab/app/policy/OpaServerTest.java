@@ -2,10 +2,13 @@ package dev.trimtab.app.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.app.TestCertificate;
 import dev.trimtab.app.policy.AccessRules.Binding;
 import dev.trimtab.app.policy.AccessRules.Permission;
+import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -18,8 +21,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +36,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A real Open Policy Agent server beside the engine in the process. */
 class OpaServerTest {
@@ -162,5 +169,96 @@ class OpaServerTest {
                 .isThrownBy(() -> policy.decide(
                         new Principal("root", Set.of("administrator"), "test"), Action.READ, new TargetId("acme")))
                 .satisfies(e -> assertThat(e.failure()).isInstanceOf(Failure.Unavailable.class));
+    }
+
+    @Test
+    void serverThatAsksForATokenAndACertificateGetsThem(@TempDir Path folder) throws Exception {
+        var own = TestCertificate.make(folder, "opa");
+        var client = TestCertificate.make(folder, "trimtab");
+        Path token = Files.writeString(folder.resolve("token"), "open-sesame\n");
+        Path guard = Files.writeString(folder.resolve("guard.rego"), """
+                package system.authz
+
+                default allow := false
+
+                allow if input.identity == "open-sesame"
+                """);
+        String trust = "--tls-ca-cert-file=" + client.certificate();
+        Map<String, String> settings = Map.of(
+                "opa-token", token.toString(),
+                "opa-authorities", own.certificate().toString(),
+                "opa-certificate", client.certificate().toString(),
+                "opa-key", client.key().toString());
+        List<String> tls =
+                List.of("--tls-cert-file=" + own.certificate(), "--tls-private-key-file=" + own.key(), trust);
+
+        try (var byToken = new Guarded(tls, "--authentication=token", "--authorization=basic", guard.toString())) {
+            byToken.awaitDecision(settings);
+            assertUnavailable(byToken.policy(settings, "opa-token"));
+            assertUnavailable(byToken.policy(settings, "opa-authorities"));
+            PolicyAuthorizer started = byToken.policy(settings);
+            Files.writeString(token, "another");
+            assertUnavailable(started);
+        }
+        try (var byCertificate = new Guarded(tls, "--authentication=tls")) {
+            byCertificate.awaitDecision(settings);
+            assertUnavailable(byCertificate.policy(settings, "opa-certificate", "opa-key"));
+        }
+    }
+
+    @Test
+    void credentialsThatWouldNotBeUsedStopTheStart(@TempDir Path folder) throws IOException {
+        String file = Files.writeString(folder.resolve("file"), "two words").toString();
+
+        assertThatThrownBy(() -> ServerConfig.parse(Map.of("opa-token", file)))
+                .hasMessageContaining("opa-url is missing");
+        assertThatThrownBy(() -> ServerConfig.parse(Map.of("opa-url", url.toString(), "opa-token", file)))
+                .hasMessageContaining("does not hold one token");
+        assertThatThrownBy(() -> ServerConfig.parse(Map.of("opa-url", url.toString(), "opa-authorities", file)))
+                .hasMessageContaining("https");
+        assertThatThrownBy(() -> ServerConfig.parse(Map.of("opa-url", "https://127.0.0.1", "opa-key", file)))
+                .hasMessageContaining("go together");
+    }
+
+    /** An OPA server with TLS that asks who is calling. */
+    private static final class Guarded implements AutoCloseable {
+        private final int port;
+        private final Process process;
+
+        Guarded(List<String> tls, String... options) throws IOException {
+            try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                port = free.getLocalPort();
+            }
+            List<String> command = new ArrayList<>(
+                    List.of(OpaProgram.require().toString(), "run", "--server", "--addr=127.0.0.1:" + port));
+            command.addAll(tls);
+            command.addAll(List.of(options));
+            command.addAll(List.of(OpaProgram.POLICY.toString(), OpaProgram.DATA.toString()));
+            process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        }
+
+        PolicyAuthorizer policy(Map<String, String> settings, String... without) {
+            Map<String, String> used = new HashMap<>(settings);
+            used.keySet().removeAll(List.of(without));
+            used.putAll(Map.of("opa-url", "https://127.0.0.1:" + port, "opa-timeout-ms", "10000"));
+            return PolicyAuthorizer.at(ServerConfig.parse(used).opa().orElseThrow(), new Targets(new ChangeFeed(16)));
+        }
+
+        void awaitDecision(Map<String, String> settings) {
+            var root = new Principal("root", Set.of("administrator"), "test");
+            await().atMost(Duration.ofSeconds(60))
+                    .ignoreExceptions()
+                    .until(() -> policy(settings)
+                            .decide(root, Action.READ, new TargetId("acme"))
+                            .isEverything());
+        }
+
+        @Override
+        public void close() {
+            process.destroy();
+        }
     }
 }

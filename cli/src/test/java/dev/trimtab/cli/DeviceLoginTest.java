@@ -1,0 +1,38 @@
+package dev.trimtab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.TlsFiles;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DeviceLoginTest {
+    @Test
+    void eachSlowDownAddsFiveSecondsToAllFurtherPolls() throws IOException {
+        String poll = "POST /api/v1/oidc/token";
+        try (var server = new ScriptedServer()
+                        .answer("GET /api/v1/login", 200, "{\"provider\": true}")
+                        .answer("POST /api/v1/oidc/device", 200, "{\"request\": \"r\", \"interval\": 2}");
+                var api = new ApiClient(URI.create(server.url()), "", TlsFiles.NONE)) {
+            List<Duration> pauses = new ArrayList<>();
+            var login = new DeviceLogin(api, new PrintWriter(new StringWriter()), pause -> {
+                pauses.add(pause);
+                switch (pauses.size()) {
+                    case 1, 3 -> server.answerFirst(poll, 202, "{\"slow-down\": true}");
+                    case 2 -> server.answerFirst(poll, 202, "{}");
+                    default -> server.answerFirst(poll, 200, "{\"name\": \"olga\"}");
+                }
+            });
+
+            assertThat(login.logIn().orElseThrow().path("name").asText()).isEqualTo("olga");
+            assertThat(pauses).extracting(Duration::toSeconds).containsExactly(2L, 7L, 7L, 12L);
+        }
+    }
+}
