@@ -18,6 +18,7 @@
   <modules>
     <module>test/support</module>
     <module>model-plugins/model-api</module>
+    <module>documents</module>
     <module>proto</module>
     <module>model-plugins/plugin-host</module>
     <module>model-plugins/aether-2.0</module>
@@ -77,6 +78,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <serverlessworkflow.version>7.13.4.Final</serverlessworkflow.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <yang-models.version>14.0.20</yang-models.version>
     <yangtools.version>14.0.23</yangtools.version>
@@ -163,6 +165,11 @@
         <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.jetbrains.kotlinx</groupId>
         <artifactId>kotlinx-collections-immutable-jvm</artifactId>
         <version>${kotlinx-immutable.version}</version>
@@ -205,6 +212,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-documents</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

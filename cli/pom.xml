@@ -19,6 +19,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <!-- Compiled into this jar, see below. -->

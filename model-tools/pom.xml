@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-engine</artifactId>
     </dependency>
     <dependency>

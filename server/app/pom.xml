@@ -22,6 +22,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-core</artifactId>
     </dependency>
     <dependency>
@@ -90,10 +94,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
       <groupId>com.bisnode.opa</groupId>

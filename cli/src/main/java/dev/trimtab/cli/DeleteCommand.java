@@ -36,7 +36,7 @@ final class DeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            ApiRequest request = ResourceUrls.data("DELETE", target.name(), path);
+            ApiRequest request = ResourceUrls.data("DELETE", target.name(), path.requireNotBlank());
             return output.print(api.send(options.apply(request)), options);
         }
     }

@@ -37,8 +37,8 @@ final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ApiRequest request = value.request(target.name()).query("dry-run", "true");
         try (ApiClient api = server.connect()) {
+            ApiRequest request = value.request(api, target.name()).query("dry-run", "true");
             JsonNode change = api.send(request).body();
             output.print(change, () -> printer.wouldChange(change));
             return ExitCode.OK;

@@ -5,13 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.Documents;
 import dev.trimtab.cli.client.Json;
 import dev.trimtab.cli.client.NoAnswerException;
 import dev.trimtab.cli.client.RefusedException;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Schemas;
 import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.text.DocumentText;
+import dev.trimtab.cli.value.ModelNode;
+import dev.trimtab.cli.value.TypedValues;
+import dev.trimtab.cli.value.TypedValues.Nulls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -73,13 +76,14 @@ final class EditCommand implements Callable<Integer> {
 
     /** Goes on until the text is taken or the person gives up, who then keeps the text. */
     private int edit(ApiClient api, Path file, JsonNode before) throws IOException {
+        ModelNode at = ModelNode.root(() -> Schemas.of(api, target.name())).at(path);
         while (true) {
             if (!terminal.edit(file)) {
                 java.nio.file.Files.delete(file);
                 throw new WrongInputException("the editor failed; nothing was changed");
             }
             try {
-                JsonNode after = Documents.one(Files.text(file));
+                JsonNode after = TypedValues.of(terminal.file(file).document(), at, Nulls.DROP);
                 int code = after.equals(before) ? unchanged() : commit(api, before, after);
                 if (code == ExitCode.OK) {
                     java.nio.file.Files.delete(file);

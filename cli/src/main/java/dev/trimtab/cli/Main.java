@@ -17,6 +17,8 @@ import picocli.CommandLine.TypeConversionException;
         synopsisSubcommandLabel = "COMMAND")
 public final class Main {
     static final String NAME = "trimtab";
+    /** What the JVM makes of the bytes of an argument that it cannot decode. */
+    private static final char UNDECODABLE = '\uFFFD';
 
     @Option(
             names = {"-h", "--help"},
@@ -34,6 +36,16 @@ public final class Main {
 
     /** Runs one command line and gives its exit code. */
     static int run(Terminal terminal, String... words) {
+        for (int i = 0; i < words.length; i++) {
+            if (words[i].indexOf(UNDECODABLE) >= 0) {
+                terminal.err()
+                        .println("trimtab: argument " + (i + 1)
+                                + " has bytes that are no text in the locale's encoding, "
+                                + System.getProperty("native.encoding")
+                                + "; use a UTF-8 terminal and locale, such as LC_ALL=C.UTF-8, or a file");
+                return ExitCode.USAGE;
+            }
+        }
         return commandLine(terminal, words).execute(words);
     }
 
@@ -49,7 +61,7 @@ public final class Main {
         }
         explainExitCodes(all);
         var failures = new Failures();
-        return all.registerConverter(ConfigPath.class, Main::path)
+        return all.registerConverter(ConfigPath.class, text -> path(text, terminal))
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(100)
                 .setOut(terminal.out())
@@ -100,9 +112,11 @@ public final class Main {
                 .exitCodeList(ExitCode.MEANINGS);
     }
 
-    private static ConfigPath path(String text) {
+    private static ConfigPath path(String text, Terminal terminal) {
         try {
-            return new ConfigPath(text);
+            var path = new ConfigPath(text);
+            path.warnings().forEach(terminal::warn);
+            return path;
         } catch (WrongInputException e) {
             throw new TypeConversionException(String.valueOf(e.getMessage()));
         }

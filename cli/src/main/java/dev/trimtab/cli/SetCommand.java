@@ -40,8 +40,8 @@ final class SetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ApiRequest request = options.apply(value.request(target.name()));
         try (ApiClient api = server.connect()) {
+            ApiRequest request = options.apply(value.request(api, target.name()));
             return output.print(api.send(request), options);
         }
     }

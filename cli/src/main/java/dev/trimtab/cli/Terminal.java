@@ -44,10 +44,23 @@ record Terminal(InputStream in, PrintWriter out, PrintWriter err, Ansi ansi, Map
     /**
      * Text of a file that the person named; {@code -} is standard input.
      *
-     * @throws dev.trimtab.cli.client.WrongInputException when it cannot be read as UTF-8 text
+     * @throws dev.trimtab.cli.client.WrongInputException when it cannot be read as Unicode text
      */
     String text(Path file) throws IOException {
-        return STANDARD_INPUT.equals(file) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : Files.text(file);
+        return STANDARD_INPUT.equals(file) ? Files.text(name(file), in) : Files.text(file);
+    }
+
+    /** The same, read as YAML or JSON. */
+    InputFile file(Path file) throws IOException {
+        return InputFile.of(name(file), text(file));
+    }
+
+    private static String name(Path file) {
+        return STANDARD_INPUT.equals(file) ? "standard input" : file.toString();
+    }
+
+    void warn(String sentence) {
+        err.println("trimtab: warning: " + sentence);
     }
 
     /** Asks the person; whoever has no more to say does not agree. */

@@ -31,6 +31,7 @@ final class Training {
             "get -t x /x -o yaml",
             "set -t x /x {\"a\":1}",
             "diff -t x /x 1",
+            "diff -t x /x -f -",
             "delete -t x /x",
             "explain -t x /x",
             "complete trimtab");
@@ -61,7 +62,7 @@ final class Training {
 
     private static Terminal terminal() {
         return new Terminal(
-                new ByteArrayInputStream(new byte[0]),
+                new ByteArrayInputStream("a: [1, b]".getBytes(StandardCharsets.UTF_8)),
                 new PrintWriter(Writer.nullWriter()),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 Ansi.OFF,

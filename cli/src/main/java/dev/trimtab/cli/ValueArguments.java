@@ -1,12 +1,18 @@
 package dev.trimtab.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.Documents;
 import dev.trimtab.cli.client.Json;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Schemas;
 import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.value.ModelNode;
+import dev.trimtab.cli.value.TypedValues;
+import dev.trimtab.cli.value.TypedValues.Nulls;
+import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.StreamSupport;
@@ -25,10 +31,7 @@ final class ValueArguments {
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = {
-                "JSON (RFC 7951), or a string without its quotes;",
-                "a string that looks like a number keeps them: '\"16\"'"
-            })
+            description = "JSON (RFC 7951), or a single value without quotes, whose type the model decides")
     private @Nullable String value;
 
     @Option(
@@ -47,19 +50,26 @@ final class ValueArguments {
     }
 
     /** @throws WrongInputException when there is not exactly one value, or it cannot be read */
-    private JsonNode value() throws IOException {
-        if ((value == null) == (file == null)) {
-            throw new WrongInputException("give one of VALUE and --file");
+    private Node value() throws IOException {
+        if (value != null && file == null) {
+            return argument(value);
         }
-        if (value != null) {
-            return Json.value(value);
+        if (value == null && file != null) {
+            return terminal.file(file).document();
         }
-        return Documents.one(terminal.text(file));
+        throw new WrongInputException("give one of VALUE and --file");
+    }
+
+    private static Node argument(String text) {
+        return DocumentReader.beginsAsJson(text)
+                ? InputFile.naming("VALUE", () -> DocumentReader.DEFAULT.json(text))
+                : new Node.Scalar(1, text, !Json.value(text).isTextual());
     }
 
     /** A leaf and a leaf-list have nothing to merge: they are put. An object that is merged deletes its members that are null. */
-    ApiRequest request(String target) throws IOException {
-        JsonNode body = value();
+    ApiRequest request(ApiClient api, String target) throws IOException {
+        ModelNode at = ModelNode.root(() -> Schemas.of(api, target)).at(replace ? path.requireNotBlank() : path);
+        JsonNode body = TypedValues.of(value(), at, replace ? Nulls.DROP : Nulls.KEEP);
         boolean merged = !replace && (body.isObject() || hasObjects(body));
         return merged
                 ? ResourceUrls.data("PATCH", target, path)

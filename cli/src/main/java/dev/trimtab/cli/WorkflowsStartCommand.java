@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.ApiRequest;
-import dev.trimtab.cli.client.Documents;
 import dev.trimtab.cli.client.Json;
 import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.text.Plain;
@@ -83,7 +82,7 @@ final class WorkflowsStartCommand implements Callable<Integer> {
             throw new WrongInputException("give one of INPUT and --file");
         }
         if (file != null) {
-            return Documents.one(terminal.text(file));
+            return terminal.file(file).document().json();
         }
         return input == null ? JsonNodeFactory.instance.objectNode() : Json.value(input);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +66,7 @@ class ApplyTest {
         CommandRun run = apply(place.withInput("y\n"), "one.yaml", "two.json");
 
         assertThat(run.out()).isEqualTo(DIFFERENCE + "transaction 7 committed\n  acme: revision 5\n");
-        assertThat(server.lines()).containsExactly(PLAN, COMMIT);
+        assertThat(server.lines()).endsWith(PLAN, COMMIT).containsOnlyOnce(COMMIT);
         assertThat(JSON.readTree(server.last().body())).isEqualTo(JSON.readTree("""
                 {"operations": [
                   {"operation": "update", "target": "acme", "path": "/a", "value": 2},
@@ -90,6 +91,47 @@ class ApplyTest {
         apply(place, folder.toString(), "--yes");
 
         assertThat(server.last().body()).containsSubsequence("/a", "/b", "\"c\"");
+    }
+
+    @Test
+    void everyDocumentAfterAListCounts() throws IOException {
+        write("lists.yaml", "- {target: acme, path: /x, value: a}\n---\n- {target: acme, path: /y, value: b}\n");
+
+        apply(place, "lists.yaml", "--yes");
+
+        assertThat(server.last().body()).containsSubsequence("/x", "/y");
+    }
+
+    @Test
+    void folderCountsWithEveryEndingAndEncodingAndNamesWhatItSkips() throws IOException {
+        Files.writeString(folder.resolve("W.YAML"), "target: acme\r\nvalue: {w: Zürich}", StandardCharsets.UTF_16);
+        Files.createDirectory(folder.resolve("more"));
+
+        CommandRun run = apply(place, folder.toString(), "--yes");
+
+        assertThat(server.last().body()).contains("Zürich");
+        assertThat(run.err()).contains("more is skipped");
+    }
+
+    @Test
+    void keyInQuotesGetsAWarning() throws IOException {
+        write("quoted.yaml", "target: acme\npath: /port[name='eth1']/mode\nvalue: up");
+
+        assertThat(apply(place, "quoted.yaml", "--yes").err()).contains("warning", "[name=eth1]");
+        assertThat(place.run("get", "--server", server.url(), "-t", "acme", "/port[name=\"eth1\"]")
+                        .err())
+                .contains("warning", "[name=eth1]");
+    }
+
+    @Test
+    void blankPathAndUndecodableArgumentAreRefused() {
+        assertThat(place.run("delete", "--server", server.url(), "-t", "acme", "")
+                        .err())
+                .contains("the path is blank");
+        assertThat(place.run("set", "--server", server.url(), "-t", "acme", "/a", "Z\uFFFDrich")
+                        .err())
+                .contains("argument 7", "UTF-8");
+        assertThat(server.lines()).isEmpty();
     }
 
     @Test
@@ -118,7 +160,12 @@ class ApplyTest {
     @ParameterizedTest
     @CsvSource({
         "a: 1, is it a configuration? then give --target",
-        "a: [, not YAML at line",
+        "a: [, line 1: not YAML: a [ or { is not closed",
+        "'target: acme\noperation: delete\npath:', line 3: the path is blank",
+        "'target: acme\noperation: delete\npath: \" \"', line 3: the path is blank",
+        "'target: acme\noperation: delete\npaht: /a', line 3: 'paht' is unknown",
+        "'target: acme\npath: /a\nvalue:', line 3: the value is blank",
+        "'target:\nvalue: 1', line 1: the target is blank",
         "'operations: []\ncomments: x', 'comments' is wrong",
         "'operations: []\ncomment: x\n---\noperations: []\ncomment: y', is \"y\" here and \"x\" before",
         "'# nothing', there is nothing in"

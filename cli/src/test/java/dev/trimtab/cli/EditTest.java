@@ -58,7 +58,8 @@ class EditTest {
                 transaction 7 committed
                   acme: revision 5
                 """);
-        assertThat(server.lines()).containsExactly(READ, BEGIN, ADD, READ, PLAN, COMMIT, DISCARD);
+        assertThat(server.lines())
+                .containsExactly(READ, "GET /api/v1/targets/acme", BEGIN, ADD, READ, PLAN, COMMIT, DISCARD);
         assertThat(server.received(ADD).body())
                 .isEqualTo(
                         "{\"operations\":[{\"operation\":\"replace\",\"target\":\"acme\",\"path\":\"/a\",\"value\":{\"b\":2}}]}");

@@ -151,7 +151,7 @@ class FailuresTest {
             value = {
                 "set --target a /x|give one of VALUE and --file",
                 "set --target a /x 1 -f f|give one of VALUE and --file",
-                "set --target a /x {|not JSON at line 1",
+                "set --target a /x {|line 1: not JSON",
                 "set --target a /x -f /no/such/file|there is no file /no/such/file",
                 "set /x 1|Missing required option: '--target=TARGET'",
                 "get --target a /x[|a key has no name",

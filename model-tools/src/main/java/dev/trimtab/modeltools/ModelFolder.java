@@ -1,5 +1,7 @@
 package dev.trimtab.modeltools;
 
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.Encodings;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import java.io.IOException;
@@ -112,8 +114,8 @@ final class ModelFolder {
 
     private static String text(Path file) {
         try {
-            return Files.readString(file);
-        } catch (IOException e) {
+            return Encodings.decode(Files.readAllBytes(file));
+        } catch (IOException | DocumentException e) {
             throw new WrongInputException("file '" + file + "' cannot be read as UTF-8", e);
         }
     }

@@ -32,9 +32,35 @@ public record ConfigPath(String text) {
         new ConfigPathSyntax(text).elements();
     }
 
+    /**
+     * Refuses a blank path, such as that of a shell variable that is not set, where all of a target would be changed.
+     *
+     * @throws WrongInputException if it is blank
+     */
+    public ConfigPath requireNotBlank() {
+        if (text.isBlank()) {
+            throw new WrongInputException("the path is blank; write / for all of the target");
+        }
+        return this;
+    }
+
     /** None of the root. */
     public List<Element> elements() {
         return new ConfigPathSyntax(text).elements();
+    }
+
+    /** A sentence for each key in quotes, as XPath has them: here the quotes are part of the key. */
+    public List<String> warnings() {
+        return elements().stream()
+                .flatMap(element -> element.keys().entrySet().stream())
+                .filter(key -> key.getValue().matches("(?s)'.*'|\".*\""))
+                .map(key -> "the quotes in [%s=%s] are part of the key; without them it is [%s=%s]"
+                        .formatted(
+                                key.getKey(),
+                                key.getValue(),
+                                key.getKey(),
+                                key.getValue().substring(1, key.getValue().length() - 1)))
+                .toList();
     }
 
     /** Whether one of both is in the other. A list without keys stands for all its entries. */

@@ -19,10 +19,12 @@ public final class Schemas {
      */
     public static Schemas of(ApiClient api, String target) {
         JsonNode found = api.send(ApiRequest.get(ResourceUrls.target(target))).body();
-        return new Schemas(
-                api,
-                ResourceUrls.model(
-                        found.path("model").asText(), found.path("version").asText()));
+        return of(api, found.path("model").asText(), found.path("version").asText());
+    }
+
+    /** Those of one version of a model. */
+    public static Schemas of(ApiClient api, String model, String version) {
+        return new Schemas(api, ResourceUrls.model(model, version));
     }
 
     /**

@@ -1,14 +1,12 @@
 package dev.trimtab.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.cli.text.DocumentText;
-import org.junit.jupiter.api.Test;
+import dev.trimtab.document.DocumentReader;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DocumentsTest {
@@ -70,6 +68,9 @@ class DocumentsTest {
                 "---",
                 "...",
                 "\u00fc\u2028",
+                "a\n\u2029\u0085\u00a0b",
+                " a\n\n",
+                "a\r\nb",
                 "\uD83D\uDE00",
                 "0b11",
                 "1__0",
@@ -90,28 +91,7 @@ class DocumentsTest {
         JsonNode value = JsonNodeFactory.instance.objectNode().put("a", text).put("b", 1);
         ((com.fasterxml.jackson.databind.node.ObjectNode) value).putArray("c").add(text);
 
-        assertThat(Documents.one(DocumentText.yaml(value) + "\n")).isEqualTo(value);
-    }
-
-    @Test
-    void documentsFollowOneAnother() {
-        assertThat(Documents.all("---\na: 1\n---\n- b\n---\n")).hasToString("[{\"a\":1}, [\"b\"]]");
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "{\"a\": 1|not JSON at line 1",
-                "a: 1;a: 2|not YAML at line 2",
-                "a: [1|not YAML at line",
-                "a: &x 1;b: *x|aliases such as *x are not supported, at line 2",
-                "a: 1;---;a: 2|there is not one document, but 2",
-                "''|there is not one document, but 0",
-            })
-    void wrongTextIsRefusedWithItsLine(String text, String reason) {
-        assertThatExceptionOfType(WrongInputException.class)
-                .isThrownBy(() -> Documents.one(text.replace(';', '\n')))
-                .withMessageContaining(reason);
+        assertThat(DocumentReader.DEFAULT.one(DocumentText.yaml(value) + "\n").json())
+                .isEqualTo(value);
     }
 }

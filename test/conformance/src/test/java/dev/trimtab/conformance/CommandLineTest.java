@@ -342,6 +342,98 @@ class CommandLineTest {
                 {"traffic-class-id": "edited", "qci": 5}"""));
     }
 
+    @Test
+    void modelDecidesTheTypeOfAPlainScalar() throws IOException {
+        json("models", "add", write("kinds.yang", """
+                module kinds {
+                  yang-version 1.1; namespace "urn:kinds"; prefix k;
+                  import ietf-inet-types { prefix inet; }
+                  list row {
+                    key id;
+                    leaf id { type string; }
+                    leaf port { type inet:port-number; }
+                    leaf on { type boolean; }
+                    leaf-list text { type string; ordered-by user; }
+                    leaf-list either { type union { type uint8; type string; } ordered-by user; }
+                    anydata free;
+                  }
+                }"""), "--name", "kinds", "--version", "1.0.0");
+
+        json("apply", "-y", "-f", write("kinds.yaml", """
+                target: system
+                path: /system/targets/target[name=kinds]
+                value: {model: kinds, version: 1.0.0}
+                ---
+                target: kinds
+                value:
+                  kinds:row:
+                    - id: 7
+                      port: 0443
+                      on: True
+                      text: [NO, 001010000000001, 1.10, true, 0x1F, 1e3]
+                      either: [5, 300, "6"]
+                      free: {n: 1, none: null}
+                """));
+        json("set", "-t", "kinds", "/row[id=8]/text", "[16]");
+        String printed = trimtab.run("get", "-t", "kinds", "/row", "-o", "yaml").out();
+
+        assertThat(json("get", "-t", "kinds", "/row[id=7]")).isEqualTo(JSON.readTree("""
+                {"id": "7", "port": 443, "on": true, "text": ["NO", "001010000000001", "1.10", "true", "0x1F", "1e3"],
+                 "either": [5, "300", "6"], "free": {"n": 1, "none": null}}"""));
+        assertThat(json("set", "-t", "kinds", "/row", "--replace", "-f", write("rows.yaml", printed))
+                        .path("changed")
+                        .asBoolean())
+                .isFalse();
+        json("delete", "-t", "system", "/system/targets/target[name=kinds]");
+        json("models", "remove", "kinds", "1.0.0");
+    }
+
+    @Test
+    void filesTogetherReplaceAConfigurationAndABlankValueIsNoText() throws IOException {
+        json(
+                "set",
+                "-t",
+                "system",
+                "/system/targets/target[name=parts]",
+                "{\"model\": \"aether\", \"version\": \"2.1.0\"}");
+        String first = write("first.yaml", """
+                traffic-class: [{traffic-class-id: gold, qci: 4}]
+                ---
+                traffic-class: [{traffic-class-id: iron, qci: 9, description: }]
+                """);
+        String second =
+                write("second.json", "{\"traffic-class\": [{\"traffic-class-id\": \"gold\", \"description\": \"d\"}]}");
+        String other = write("other.yaml", "traffic-class: [{traffic-class-id: gold, qci: 5}]");
+
+        json("apply", "-t", "parts", "--replace", "-y", "-f", first, second);
+        Program.Outcome contradiction = trimtab.run("apply", "-t", "parts", "--replace", "-y", "-f", first, other);
+        Program.Outcome blank = trimtab.run("apply", "-t", "parts", "-y", "-f", first);
+
+        assertThat(json("get", "-t", "parts", "/traffic-class").findValuesAsText("qci"))
+                .containsExactlyInAnyOrder("4", "9");
+        assertThat(json("get", "-t", "parts", "/traffic-class").findValuesAsText("description"))
+                .containsExactly("d");
+        assertThat(contradiction.err())
+                .contains("other.yaml: /traffic-class[traffic-class-id=gold]/qci has another value");
+        assertThat(blank.err()).contains("first.yaml, line 3: 'description' has no value");
+
+        json(
+                "set",
+                "-t",
+                "parts",
+                "/traffic-class",
+                "-f",
+                write("blank.yaml", "- traffic-class-id: gold\n  description:\n"));
+
+        assertThat(json("get", "-t", "parts", "/traffic-class").findValues("description"))
+                .isEmpty();
+        json("delete", "-t", "system", "/system/targets/target[name=parts]");
+    }
+
+    private static String write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
+
     private static Program editing(String script) {
         var environment = new HashMap<>(trimtab.environment());
         environment.put("VISUAL", "sed -i '" + script + "'");

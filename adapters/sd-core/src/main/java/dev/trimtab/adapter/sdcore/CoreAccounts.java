@@ -1,15 +1,18 @@
 package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.Encodings;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +24,6 @@ import java.util.concurrent.locks.ReentrantLock;
  * read at each login, so that a new password counts without a restart. Thread-safe.
  */
 final class CoreAccounts implements Login {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Path file;
     private final JsonHttp http;
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
@@ -73,7 +74,14 @@ final class CoreAccounts implements Login {
 
     private JsonNode account(String core) throws BackendRefusedException {
         try {
-            return JSON.readTree(file.toFile()).path(core);
+            return DocumentReader.DEFAULT
+                    .json(Encodings.decode(Files.readAllBytes(file)))
+                    .json()
+                    .path(core);
+        } catch (DocumentException e) {
+            // Without the cause, which may quote a password.
+            throw new BackendRefusedException("the accounts for the cores cannot be read from " + file + ": line "
+                    + e.line() + " is not JSON in UTF-8, or repeats a key");
         } catch (IOException e) {
             throw new BackendRefusedException("the accounts for the cores cannot be read from " + file);
         }

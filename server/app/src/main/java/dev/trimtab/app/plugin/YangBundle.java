@@ -1,8 +1,9 @@
 package dev.trimtab.app.plugin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.Encodings;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.XPathExtension;
@@ -29,7 +30,6 @@ import java.util.stream.StreamSupport;
 final class YangBundle {
     private static final Set<String> MEMBERS =
             Set.of("name", "version", "title", "implement", "features", "xpath-extensions", "preferred-modules");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final long bytesMax;
 
@@ -46,8 +46,8 @@ final class YangBundle {
             try (FileSystem zip = FileSystems.newFileSystem(path)) {
                 return describe(zip.getPath("/"));
             }
-        } catch (JsonProcessingException e) {
-            throw new RefusedFileException("model.json is not JSON: " + e.getOriginalMessage(), e);
+        } catch (DocumentException e) {
+            throw new RefusedFileException("model.json, " + e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
             throw new RefusedFileException(String.valueOf(e.getMessage()), e);
         }
@@ -58,7 +58,7 @@ final class YangBundle {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("there is no model.json in it");
         }
-        JsonNode json = JSON.readTree(text(file));
+        JsonNode json = DocumentReader.DEFAULT.json(text(file)).json();
         json.fieldNames().forEachRemaining(member -> {
             if (!MEMBERS.contains(member)) {
                 throw new IllegalArgumentException("'" + member + "' in model.json is not one of " + MEMBERS);
@@ -100,7 +100,11 @@ final class YangBundle {
         if (Files.size(file) > bytesMax) {
             throw new IllegalArgumentException(file.getFileName() + " has more than " + bytesMax + " bytes");
         }
-        return Files.readString(file);
+        try {
+            return Encodings.decode(Files.readAllBytes(file));
+        } catch (DocumentException e) {
+            throw new IllegalArgumentException(file.getFileName() + ", " + e.getMessage(), e);
+        }
     }
 
     private static Map<String, Set<String>> features(JsonNode json) {

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns the objects of a multi-object patch that are of one target into operations.
  *
- * <p>An update merges the object. A delete removes the list entry when the object has its keys only, and otherwise the members it
- * has besides them. {@code additionalProperties} is about an object and never part of it: members that its {@code unchanged} names
+ * <p>An update merges the object. A delete removes the leaves that the object names, as in Aether: an empty container or list names
+ * none, and a list entry whose only leaves are its keys is removed.
+ *
+ * <p>{@code additionalProperties} is about an object and never part of it: members that its {@code unchanged} names
  * were written only because a client's types demand them, and are left out.
  */
 final class AetherPatch {
@@ -67,26 +69,32 @@ final class AetherPatch {
         return value.isArray() ? value : List.of(value);
     }
 
-    private void delete(Path path, SchemaNode schema, JsonNode object) {
-        boolean whole = true;
+    /** Whether the object names a leaf, at any depth. The keys of an entry count. */
+    private boolean delete(Path path, SchemaNode schema, JsonNode object) {
+        if (!object.isObject()) {
+            violations.add(new Violation(path, "type", null, "the value must be an object", null));
+            return true;
+        }
+        boolean namesLeaf = false;
         for (Map.Entry<String, JsonNode> member : object.properties()) {
             SchemaNode child = schema.child(member.getKey());
             if (child == null) {
                 violations.add(
                         new Violation(path, "unknown", null, "there is no '" + member.getKey() + "' in " + path, null));
-                whole = false;
+                namesLeaf = true;
             } else if (!child.isKey()) {
-                whole = false;
-                deleteMember(path.child(child.path().elements().getLast()), child, member.getValue());
+                namesLeaf |= deleteMember(path.child(child.path().elements().getLast()), child, member.getValue());
             }
         }
-        if (whole) {
+        if (!namesLeaf && schema.kind() == SchemaNode.Kind.LIST) {
             operations.add(new Operation.Delete(target, path));
+            return true;
         }
+        return namesLeaf;
     }
 
-    private void deleteMember(Path path, SchemaNode schema, JsonNode value) {
-        switch (schema.kind()) {
+    private boolean deleteMember(Path path, SchemaNode schema, JsonNode value) {
+        return switch (schema.kind()) {
             case CONTAINER -> delete(path, schema, value);
             case LIST -> {
                 for (JsonNode entry : objects(value)) {
@@ -95,9 +103,10 @@ final class AetherPatch {
                         delete(entryPath, schema, entry);
                     }
                 }
+                yield !value.isArray() || !value.isEmpty();
             }
             default -> operations.add(new Operation.Delete(target, path));
-        }
+        };
     }
 
     /** Path of the object; null, with a violation, when its keys are missing. */

@@ -17,6 +17,7 @@ import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 
 /** Reads and writes JSON trees: I-JSON (RFC 7493), so no name twice, and numbers as exact as they came. */
 final class Json {
@@ -62,6 +63,13 @@ final class Json {
             throw malformed("the body is not JSON in UTF-8: " + e.getMessage());
         }
         throw malformed("the body is empty");
+    }
+
+    /** A body without the byte order mark that some editors write; RFC 8259, section 8.1, allows to ignore it. */
+    static byte[] withoutByteOrderMark(byte[] body) {
+        boolean hasMark =
+                body.length >= 3 && body[0] == (byte) 0xEF && body[1] == (byte) 0xBB && body[2] == (byte) 0xBF;
+        return hasMark ? Arrays.copyOfRange(body, 3, body.length) : body;
     }
 
     /** Writes to a stream piece by piece. */

@@ -11,20 +11,15 @@ import dev.trimtab.core.transaction.ModelBounds;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.pluginhost.HookClient;
 import dev.trimtab.pluginhost.PluginClient;
-import java.io.IOException;
-import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -132,18 +127,7 @@ public record ServerConfig(
      * @throws StartException in one sentence, when it cannot be read or holds a wrong or unknown setting
      */
     public static ServerConfig read(Path file) {
-        var properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        } catch (NoSuchFileException e) {
-            throw new StartException("the settings file " + file + " does not exist", e);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new StartException("the settings file " + file + " cannot be read: " + e.getMessage(), e);
-        }
-        Map<String, String> values = new TreeMap<>();
-        properties.forEach(
-                (key, value) -> values.put(key.toString(), value.toString().strip()));
-        return parse(values);
+        return parse(SettingsFile.read(file, warning -> System.err.println("trimtab: warning: " + warning)));
     }
 
     /**

@@ -91,6 +91,32 @@ final class AetherPatchTest {
     }
 
     @Test
+    void deletesTakeOnlyTheLeavesThatTheyName() {
+        rest.put(ACME + "/template/cam", "{'default-behavior': 'DENY-ALL', 'description': 'd', 'mbr': {'uplink': 5}}");
+        rest.put(ACME + "/site/rome", "{'description': 'd'}");
+        String deletes = "{'default-target': 'acme', 'Deletes': {%s}}";
+
+        Answer named = patch(deletes.formatted("""
+                'template-2.1.0': [{'template-id': 'cam', 'description': 'd', 'mbr': {}}],
+                'site-2.1.0': [{'site-id': 'rome', 'device': []}]"""));
+        Answer noObject = patch(deletes.formatted("'template-2.1.0': [{'template-id': 'cam', 'mbr': null}]"));
+
+        assertThat(named.status()).as(named.text()).isEqualTo(200);
+        assertThat(noObject.status()).isEqualTo(422);
+        assertThat(rest.get(ACME + "/template/cam/description").status()).isEqualTo(404);
+        assertThat(rest.get(ACME + "/template/cam/mbr/uplink").text()).isEqualTo("\"5\"");
+        assertThat(rest.get(ACME + "/site/rome").status()).isEqualTo(404);
+    }
+
+    @Test
+    void emptyContainerAtTheTopDeletesNothing() {
+        Answer answer = patch("{'default-target': 'system', 'Deletes': {'system-1.0.0': {}}}");
+
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        assertThat(answer.json().get("changed").asBoolean()).isFalse();
+    }
+
+    @Test
     void undefinedIsNoIdentifier() {
         Answer key = patch("{'default-target': 'acme', 'Updates': {'site-2.1.0': [{'site-id': 'undefined'}]}}");
         Answer target = patch("{'default-target': 'undefined', 'Updates': {'site-2.1.0': [{'site-id': 'a'}]}}");

@@ -1,0 +1,83 @@
+package dev.trimtab.document;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Makes nodes of JSON. Numbers and literals are plain scalars, as they are in YAML. */
+record JsonTextParser(JsonParser in, DocumentReader bounds) {
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    static Node document(String text, DocumentReader bounds) {
+        try (JsonParser in = JSON.createParser(text)) {
+            return new JsonTextParser(in, bounds).document();
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading from memory", e);
+        }
+    }
+
+    private Node document() throws IOException {
+        try {
+            if (in.nextToken() == null) {
+                throw new DocumentException(1, "there is no document");
+            }
+            Node node = value(1);
+            if (in.nextToken() != null) {
+                throw new DocumentException(line(), "not JSON: something follows the value");
+            }
+            return node;
+        } catch (JsonProcessingException e) {
+            String reason = e.getOriginalMessage().replaceAll("\\[Source: [^;]*; line: (\\d+)[^]]*]", "line $1");
+            throw new DocumentException(in.currentLocation().getLineNr(), "not JSON: " + reason, e);
+        }
+    }
+
+    private Node value(int depth) throws IOException {
+        return switch (in.currentToken()) {
+            case START_OBJECT -> object(depth);
+            case START_ARRAY -> array(depth);
+            default -> new Node.Scalar(line(), in.getText(), in.currentToken() != JsonToken.VALUE_STRING);
+        };
+    }
+
+    private Node object(int depth) throws IOException {
+        int line = line();
+        bounds.checkDepth(depth, line);
+        Map<String, Node> members = new LinkedHashMap<>();
+        while (in.nextToken() == JsonToken.FIELD_NAME) {
+            String name = in.currentName();
+            if (members.containsKey(name)) {
+                throw DocumentReader.duplicate(name, line());
+            }
+            in.nextToken();
+            members.put(name, value(depth + 1));
+        }
+        return new Node.Mapping(line, members);
+    }
+
+    private Node array(int depth) throws IOException {
+        int line = line();
+        bounds.checkDepth(depth, line);
+        List<Node> items = new ArrayList<>();
+        while (in.nextToken() != JsonToken.END_ARRAY) {
+            items.add(value(depth + 1));
+        }
+        return new Node.Sequence(line, items);
+    }
+
+    private int line() {
+        return in.currentTokenLocation().getLineNr();
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The one reader of the YAML 1.2 and JSON files that people write.
+ *
+ * <p>It keeps each scalar as it was typed, with its line, so that the caller can let a model decide its type. Size, nesting and aliases
+ * are bounded. It knows no other module. Source: docs/adr/0038.
+ */
+@NullMarked
+package dev.trimtab.document;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.document;
+
+import org.jspecify.annotations.NullMarked;
