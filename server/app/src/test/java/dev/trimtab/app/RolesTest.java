@@ -408,4 +408,77 @@ class RolesTest {
         assertThat(ok("GET", SYSTEM + "/bindings/binding[name=both]/user", "")).hasToString("[\"stays\"]");
         assertThat(ok("GET", "/api/v1/transactions?limit=1", "").toString()).contains("the account temp was removed");
     }
+
+    @Test
+    void newTargetHasNothingOfARemovedOneWithItsName() {
+        String target = "/api/v1/targets/reused";
+        String add = "{'name': 'reused', 'model': 'aether', 'version': '2.1.0', 'description': '%s'}";
+        server.addUser("nina", "'enterprise-administrator@reused'");
+        ok("POST", "/api/v1/targets", add.formatted("wesker"));
+        long system = ok("GET", "/api/v1/targets/system", "").path("revision").asLong();
+        ok("PUT", SITE.formatted("reused", "paris"), "{'display-name': 'wesker'}");
+        long deleted = ok("DELETE", SITE.formatted("reused", "paris"), "").path("transaction").asLong();
+        ok("PUT", SITE.formatted("reused", "lyon"), "{'display-name': 'wesker'}");
+        ok("DELETE", target, "");
+        ok("POST", "/api/v1/targets", add.formatted("second"));
+        ok("PUT", SITE.formatted("reused", "oslo"), "{'display-name': 'second'}");
+
+        for (String path : List.of(
+                target + "/diff?from=0",
+                target + "/diff?from=4",
+                "/api/v1/targets/system/data?revision=" + system,
+                "/api/v1/targets/system/diff?from=" + system)) {
+            Answer answer = server.sendAs("nina", "GET", path, "");
+            assertThat(answer.status()).as(path).isEqualTo(200);
+            assertThat(answer.body().toString()).as(path).doesNotContain("wesker");
+        }
+        for (String filter : List.of("", "?target=reused", "?target=system")) {
+            assertThat(server.sendAs("nina", "GET", "/api/v1/transactions" + filter, "").body().path("transactions"))
+                    .as("the addition, and one site")
+                    .hasSize(filter.isEmpty() ? 2 : 1);
+        }
+        assertThat(status("nina", "GET", target + "/data?revision=1", "")).isEqualTo(404);
+        assertThat(status("nina", "GET", target + "/diff?from=3", "")).isEqualTo(404);
+        assertThat(status("nina", "GET", "/api/v1/transactions/" + deleted, "")).isEqualTo(404);
+        assertThat(status("nina", "POST", "/api/v1/transactions/" + deleted + "/rollback", "")).isEqualTo(404);
+        assertThat(ok("GET", "/api/v1/transactions?target=reused", "").path("transactions")).hasSize(1);
+        assertThat(ok("GET", "/api/v1/transactions/" + deleted, "").toString()).as("for administrators").contains("wesker");
+        ok("DELETE", target, "");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /                     | /site/sim-cards             | matches nothing
+            /                     | /site[id=berlin]            | matches nothing
+            /                     | /site/sim-card/imsi[a=b]    | matches nothing
+            /                     | /system/roles               | matches nothing
+            /                     | /site/site-id               | deny the entry
+            /template             | /site/sim-card              | exception from no
+            /site[site-id=rome]   | /site[site-id=berlin]/slice | exception from no
+            /site/sim-card/imsi   | /site/sim-card              | exception from no
+            """)
+    void denyThatDeniesNothingIsRefused(String allow, String deny, String reason) {
+        Answer answer = server.send("PUT", SYSTEM + "/roles/role[name=wrong]", """
+                {'permission': [{'name': 'p', 'action': ['read'], 'all-targets': [null], 'allow': ['%s'], 'deny': ['%s']}]}"""
+                .formatted(allow, deny));
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.body().path("detail").asText()).contains("permission[name=p]/deny", deny, reason);
+    }
+
+    @Test
+    void denyThatAnotherPermissionUndoesIsRefusedAndOneThatIsStoredStopsNoOtherChange() {
+        String role = SYSTEM + "/roles/role[name=careful]";
+        String wide = "{'action': [%s], 'all-targets': [null], 'allow': ['/']}";
+        ok("PUT", role + "/permission[name=site]", """
+                {'action': ['read', 'write'], 'target': ['acme'], 'allow': ['/site[site-id=berlin]'], 'deny': ['/site/sim-card']}""");
+        ok("PUT", role + "/permission[name=wide]", wide.formatted("'read'"));
+
+        Answer undone = server.send("PUT", role + "/permission[name=wide]", wide.formatted("'read', 'write'"));
+
+        assertThat(undone.status()).isEqualTo(422);
+        assertThat(undone.body().toString()).contains("permissions add up");
+        ok("PUT", role + "/permission[name=site]/allow", "['/template']");
+        ok("PATCH", role, "{'description': 'Its deny has no effect now.'}");
+    }
 }

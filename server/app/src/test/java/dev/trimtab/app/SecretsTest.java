@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +46,9 @@ class SecretsTest {
                 leaf pin { type uint32 { range "1000..9999"; } tt:secret; }
                 leaf-list spare { type string; tt:secret; }
                 container key { nacm:default-deny-all; leaf private { type binary; } leaf kind { type string; } }
+                leaf master { type leafref { path "/safe/name"; } tt:secret; }
               }
+              list safe { key name; unique serial; leaf name { type string; } leaf serial { type string; } }
             }""";
     private static final String ACM = """
             module ietf-netconf-acm {
@@ -311,5 +314,117 @@ class SecretsTest {
             }
         }
         assertThat(backup).isNotEmptyFile();
+    }
+
+    @Test
+    void brokenReferenceDoesNotShowTheSecretThatRefers() {
+        String safe = "/api/v1/targets/house/data?path=/safe[name=nautilus]";
+        ok("admin", "PUT", safe, "{}");
+        ok("admin", "PATCH", FRONT, "{'master': 'nautilus'}");
+
+        Answer refused = server.sendAs("olga", "DELETE", safe, "");
+
+        assertThat(refused.status()).isEqualTo(422);
+        assertThat(refused.body().path("violations") + " " + refused.body().path("detail"))
+                .contains("/door[name=front]/master", "leafref")
+                .doesNotContain("nautilus");
+    }
+
+    @Test
+    void violationOfUniqueDoesNotNameAHiddenEntry() {
+        String safe = "/api/v1/targets/house/data?path=/safe";
+        ok("admin", "PUT", safe + "[name=attic]", "{'serial': '77'}");
+        server.addUser("sam", "'safes'");
+        server.addUser("wanda", "'safes', 'blind'");
+        ok("admin", "PATCH", "/api/v1/targets/system/data?path=/system/roles", """
+                {'role': [{'name': 'safes', 'permission': [
+                   {'name': 'own', 'action': ['read', 'write'], 'target': ['house'], 'allow': ['/safe[name=cellar]']}]},
+                 {'name': 'blind', 'permission': [{'name': 'all', 'action': ['write'], 'target': ['house'], 'allow': ['/']}]}]}""");
+
+        for (String user : List.of("sam", "wanda")) {
+            Answer refused = server.sendAs(user, "POST", "/api/v1/transactions", """
+                    {'operations': [{'operation': 'update', 'target': 'house', 'path': '/safe[name=cellar]/serial', 'value': '77'}]}""");
+            assertThat(refused.status()).isEqualTo(422);
+            assertThat(refused.body().toString()).contains("same serial as a place that you may not see").doesNotContain("attic");
+        }
+        assertThat(dryRun("wanda", safe + "[name=attic]/serial", "'77'"))
+                .as("nor does a dry run confirm a hidden value")
+                .isEqualTo(dryRun("wanda", safe + "[name=attic]/serial", "'78'"));
+    }
+
+    private static String dryRun(String user, String path, String body) {
+        return ((ObjectNode) ok(user, "PUT", path + "&dry-run=true", body).body()).without("time").toString();
+    }
+
+    @Test
+    void dryRunIsTheSameForARightAndAWrongGuess() {
+        assertThat(dryRun("olga", FRONT + "/code", "'swordfish'"))
+                .isEqualTo(dryRun("olga", FRONT + "/code", "'barracuda'"))
+                .contains("/door[name=front]/code");
+        assertThat(dryRun("olga", FRONT + "/spare", "['tuna', 'marlin']")).isEqualTo(dryRun("olga", FRONT + "/spare", "['cod']"));
+        String upstairs = WHOLE.replace("'floor':1", "'floor':2");
+        assertThat(dryRun("olga", FRONT, upstairs)).isEqualTo(dryRun("olga", FRONT, upstairs.replace("4711", "1234")));
+
+        assertThat(dryRun("olga", FRONT, MASKED)).contains("\"changed\":false");
+        assertThat(dryRun("admin", FRONT, WHOLE)).contains("\"changed\":false");
+    }
+
+    /** A change set of olga with one update. */
+    private static String draft(String path, String value) {
+        String set = "/api/v1/change-sets/" + ok("olga", "POST", "/api/v1/change-sets", "{}").body().path("id").asText();
+        add(set, "update", path, value);
+        return set;
+    }
+
+    private static void add(String set, String operation, String path, String value) {
+        ok("olga", "POST", set + "/operations",
+                "{'operations': [{'operation': '%s', 'target': 'house', 'path': '%s', 'value': %s}]}".formatted(operation, path, value));
+    }
+
+    @Test
+    void changeSetIsTheSameForARightAndAWrongGuess() {
+        String right = draft("/door[name=front]", "{'code': 'swordfish'}");
+        String wrong = draft("/door[name=front]", "{'code': 'barracuda'}");
+        String restore = "/operations?target=house&path=/door[name=front]/code";
+
+        assertThat(seen("olga", right + "/review")).isEqualTo(seen("olga", wrong + "/review"));
+        assertThat(ok("olga", "DELETE", right + restore, "").body().path("changes"))
+                .isEqualTo(ok("olga", "DELETE", wrong + restore, "").body().path("changes"));
+    }
+
+    @Test
+    void secretThatWasChangedMeanwhileIsAConflictOfAChangeSet() {
+        String set = draft("/door[name=front]/code", "'barracuda'");
+        String other = draft("/door[name=front]/pin", "1234");
+        ok("admin", "PATCH", FRONT, "{'code': 'marlin'}");
+
+        Answer refused = server.sendAs("olga", "POST", set + "/commit", "{}");
+
+        assertThat(refused.status()).isEqualTo(409);
+        assertThat(refused.body().path("conflicts").toString()).contains("/door[name=front]/code").doesNotContain(VALUES);
+        ok("olga", "POST", other + "/commit", "{}");
+        add(set, "replace", "/door[name=front]/code", "'(secret)'"); // as the portal takes mine
+        ok("olga", "POST", set + "/commit", "{}");
+        assertThat(seen("admin", FRONT)).contains("barracuda");
+    }
+
+    private static String tag(String path) {
+        return ok("olga", "GET", path, "").headers().firstValue("ETag").orElseThrow();
+    }
+
+    @Test
+    void secretThatWasChangedMeanwhileStopsAStaleIfMatch() {
+        String olga = RunningServer.basic("olga", RunningServer.PASSWORD);
+        String stale = tag(FRONT);
+        ok("admin", "PATCH", FRONT, "{'code': 'marlin'}");
+
+        Answer refused = server.sendWith(olga, "PATCH", FRONT, "{'code': 'barracuda'}", "If-Match", stale);
+
+        assertThat(refused.status()).isEqualTo(412);
+        assertThat(refused.body().path("conflicts").toString()).contains("before").doesNotContain(VALUES);
+        assertThat(server.sendWith(olga, "PATCH", FRONT, "{'code': 'barracuda'}", "If-Match", tag(FRONT)).status())
+                .isEqualTo(200);
+        ok("olga", "PUT", DATA + "[name=side]", "{'code': 'barracuda'}");
+        assertThat(tag(DATA + "[name=side]/code")).as("the same secret elsewhere").isNotEqualTo(tag(FRONT + "/code"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.app.identity;
 
+import com.google.common.hash.HashFunction;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.store.ConfigStore;
@@ -15,8 +16,9 @@ import java.util.stream.Stream;
  * @param authenticator asked with each request
  * @param sessions logins with a name and a password
  * @param people the accounts, for those who manage them
+ * @param keyedHash that nobody but the servers of this store can compute
  */
-public record Identities(Authenticator authenticator, Sessions sessions, People people) {
+public record Identities(Authenticator authenticator, Sessions sessions, People people, HashFunction keyedHash) {
     /**
      * Puts the parts together, for a store that has accounts: see {@link FirstAccounts}.
      *
@@ -41,7 +43,7 @@ public record Identities(Authenticator authenticator, Sessions sessions, People 
                         name -> accounts.find(name).isPresent(),
                         audit),
                 sessions,
-                new People(accounts, passwords, authorizer, clock));
+                new People(accounts, passwords, authorizer, clock), tokens.keyedHash());
     }
 
     /** Rights, change sets and the audit record go by names, so nobody from elsewhere may have the name of an account here. */

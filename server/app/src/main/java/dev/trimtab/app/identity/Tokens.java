@@ -1,5 +1,7 @@
 package dev.trimtab.app.identity;
 
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -45,6 +47,7 @@ public final class Tokens {
 
     private final Settings settings;
     private final Clock clock;
+    private final HashFunction keyedHash;
     private final MACSigner signer;
     private final JWSVerifier verifier;
     private final EndedTokens ended;
@@ -94,6 +97,7 @@ public final class Tokens {
         this.ended = ended;
         this.settings = settings;
         this.clock = clock;
+        this.keyedHash = Hashing.hmacSha256(Hashing.hmacSha256(key).hashUnencodedChars("keyed hash").asBytes());
         try {
             this.signer = new MACSigner(key);
             this.verifier = new MACVerifier(key);
@@ -111,6 +115,11 @@ public final class Tokens {
         }
         byte[] key = store.find(KEY).orElseThrow().value();
         return new Tokens(key, new EndedTokens(store, clock), settings, clock);
+    }
+
+    /** A hash under a key that is derived from that of the tokens: the same on every server with this store, and signs no token. */
+    HashFunction keyedHash() {
+        return keyedHash;
     }
 
     /** A token for a subject that has just been authenticated. */

@@ -11,6 +11,7 @@ import dev.trimtab.model.Revision;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,9 +39,9 @@ sealed interface EntityTag {
      * @param seen the target with what the answer shows of it
      */
     static String of(
-            VisibleTarget target, Instance place, VisibleTarget seen, Match match, JsonWriter.Options options) {
+            VisibleTarget target, Instance place, Fingerprints fingerprints, VisibleTarget seen, Match match, JsonWriter.Options options) {
         if (isObject(place)) {
-            OptionalLong configured = target.configured(place);
+            OptionalLong configured = fingerprints.of(target, place);
             OptionalLong shown = configured.isEmpty() ? configured : seen.fingerprint(match, options);
             if (shown.isPresent()) {
                 return "\"x" + hex(configured.getAsLong()) + "-" + hex(shown.getAsLong()) + end(options);
@@ -74,29 +75,15 @@ sealed interface EntityTag {
         return tag.append(end(options)).toString();
     }
 
-    /**
-     * Reads the one tag of an If-Match.
-     *
-     * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} when it is no tag of this server
-     */
-    static EntityTag parse(String header) {
-        Matcher matcher = TAG.matcher(header.strip());
+    /** What a tag says; empty if it is no tag of this server. */
+    static Optional<EntityTag> parse(String tag) {
+        Matcher matcher = TAG.matcher(tag);
         if (!matcher.matches()) {
-            throw Json.malformed("If-Match is " + header + ", not one entity tag of this server");
+            return Optional.empty();
         }
-        return matcher.group(1) == null
-                ? new OfTarget(new Revision(Long.parseLong(matcher.group(2))))
-                : new OfObject(HexFormat.fromHexDigitsToLong(matcher.group(1)));
-    }
-
-    /** Whether If-None-Match names {@code tag}; the weak comparison of RFC 9110 section 8.8.3.2. */
-    static boolean matches(String header, String tag) {
-        for (String candidate : header.split(",", -1)) {
-            String stripped = candidate.strip();
-            if (stripped.equals("*") || stripped.equals(tag) || stripped.equals("W/" + tag)) {
-                return true;
-            }
-        }
-        return false;
+        return Optional.of(
+                matcher.group(1) == null
+                        ? new OfTarget(new Revision(Long.parseLong(matcher.group(2))))
+                        : new OfObject(HexFormat.fromHexDigitsToLong(matcher.group(1))));
     }
 }

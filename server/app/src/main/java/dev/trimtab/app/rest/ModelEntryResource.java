@@ -34,6 +34,10 @@ final class ModelEntryResource {
     void put(Context ctx, Principal principal) {
         ModelId id = id(ctx);
         Path path = ModelOperations.path(id);
+        TagList.refuseTags(ctx);
+        if (ctx.header(TagList.IF_MATCH) != null && models.find(id).isEmpty()) {
+            throw TagList.failed("model " + id + " is not loaded");
+        }
         var body = new Value.Json(ctx.bodyAsBytes(), Media.ofBody(ctx).strict());
         Operation operation = "*".equals(ctx.header("If-None-Match"))
                 ? new Operation.Create(TargetId.SYSTEM, path, body)

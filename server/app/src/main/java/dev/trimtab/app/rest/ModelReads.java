@@ -27,8 +27,10 @@ final class ModelReads {
     private final Configurations configurations;
     private final ListPages pages;
     private final NodeUrls urls;
+    private final Fingerprints fingerprints;
 
-    ModelReads(Configurations configurations, ListPages pages, NodeUrls urls) {
+    ModelReads(Configurations configurations, ListPages pages, NodeUrls urls, Fingerprints fingerprints) {
+        this.fingerprints = fingerprints;
         this.configurations = configurations;
         this.pages = pages;
         this.urls = urls;
@@ -46,16 +48,19 @@ final class ModelReads {
         Optional<Match> match = pages.page(ctx, query, request, match(request, options), options);
         VisibleTarget visible = fields(query, request);
 
-        String tag = match.map(found -> EntityTag.of(request.visible(), found.instance(), visible, found, options))
+        String tag = match.map(found -> EntityTag.of(request.visible(), found.instance(), fingerprints, visible, found, options))
                 .orElseGet(() -> EntityTag.ofTarget(visible, options));
         ctx.header("Vary", "Accept, Accept-Encoding, Authorization, Cookie, Origin")
                 .header("Cache-Control", "private, no-cache");
-        String known = null;
+        boolean isKnown = false;
         if (!Configurations.isDraft(query)) {
+            if (TagList.of(ctx, TagList.IF_MATCH).filter(tags -> !tags.matches(tag)).isPresent()) {
+                throw TagList.failed(request.path() + " has no tag that If-Match names");
+            }
             ctx.header("ETag", tag);
-            known = ctx.header("If-None-Match");
+            isKnown = TagList.of(ctx, TagList.IF_NONE_MATCH).filter(tags -> tags.matches(tag)).isPresent();
         }
-        if (known != null && EntityTag.matches(known, tag)) {
+        if (isKnown) {
             ctx.status(304);
         } else {
             ctx.contentType(media.type());

@@ -49,6 +49,7 @@ public final class RestServer implements AutoCloseable {
     private final Changes changes;
     private final Configurations configurations;
     private final ListPages pages;
+    private final Fingerprints fingerprints;
     private final Map<String, Set<HandlerType>> resources = new TreeMap<>();
     private final Optional<HttpsCertificate> certificate;
     private final Javalin javalin;
@@ -60,6 +61,7 @@ public final class RestServer implements AutoCloseable {
         this.changes = new Changes(services, json);
         this.configurations = new Configurations(services);
         this.pages = new ListPages(new ListService(services.reads()));
+        this.fingerprints = new Fingerprints(services.identities().keyedHash());
         this.certificate = settings.tls().map(HttpsCertificate::new);
         this.javalin = Javalin.create(this::configure);
     }
@@ -189,7 +191,7 @@ public final class RestServer implements AutoCloseable {
         var writes = new TransactionWrites(changes, services.changeSets(), settings);
         routes.add(
                 "/api/v1/transactions",
-                Map.of(GET, session.known(transactions::list), POST, session.known(writes::post)));
+                Map.of(GET, session.known(transactions::list), POST, session.conditional(writes::post)));
         routes.get("/api/v1/transactions/{index}", session.known(transactions::get));
         routes.post("/api/v1/transactions/{index}/rollback", session.known(transactions::rollBack));
         changeSets(routes, session);
@@ -206,13 +208,13 @@ public final class RestServer implements AutoCloseable {
         routes.get("/targets", session.known(targets::names));
         routes.add(
                 "/api/v1/targets",
-                Map.of(GET, session.known(targets::list), POST, session.known(entriesOfTargets::post)));
+                Map.of(GET, session.known(targets::list), POST, session.conditional(entriesOfTargets::post)));
         routes.add(
                 "/api/v1/targets/{target}",
                 Map.of(
                         GET, session.known(targets::get),
-                        PATCH, session.known(entriesOfTargets::patch),
-                        DELETE, session.known(entriesOfTargets::delete)));
+                        PATCH, session.conditional(entriesOfTargets::patch),
+                        DELETE, session.conditional(entriesOfTargets::delete)));
         routes.get("/api/v1/targets/{target}/url", session.known(targets::url));
         routes.get("/api/v1/audit", session.known(new AuditResource(services.audit())::list));
         var drift = new DriftResource(services, changes, settings);
@@ -243,7 +245,7 @@ public final class RestServer implements AutoCloseable {
                 "/api/v1/models/{model}/{version}",
                 Map.of(
                         GET, session.known(models::get),
-                        PUT, session.known(entries::put),
+                        PUT, session.conditional(entries::put),
                         DELETE, session.known(entries::delete)));
         routes.get("/api/v1/models/{model}/{version}/schema", session.known(models::schema));
         routes.get("/api/v1/models/{model}/{version}/yang/{module}", session.known(models::yang));
@@ -328,19 +330,19 @@ public final class RestServer implements AutoCloseable {
 
     /** The handlers of every node of a target. */
     private Map<HandlerType, Handler> nodes(NodeUrls urls, SessionResource session) {
-        var reads = new ModelReads(configurations, pages, urls);
+        var reads = new ModelReads(configurations, pages, urls, fingerprints);
         var writes = writes(urls);
         return Map.of(
                 GET, session.known(reads::get),
-                PUT, session.known(writes::put),
-                POST, session.known(writes::post),
-                PATCH, session.known(writes::patch),
-                DELETE, session.known(writes::delete),
-                OPTIONS, session.known(reads::options));
+                PUT, session.conditional(writes::put),
+                POST, session.conditional(writes::post),
+                PATCH, session.conditional(writes::patch),
+                DELETE, session.conditional(writes::delete),
+                OPTIONS, session.conditional(reads::options));
     }
 
     private ModelWrites writes(NodeUrls urls) {
-        var conditions = new Conditions(configurations, services.past(), changes);
+        var conditions = new Conditions(configurations, services.past(), fingerprints, changes);
         return new ModelWrites(configurations, urls, conditions, changes, settings);
     }
 

@@ -57,8 +57,16 @@ final class SessionResource {
         void handle(Context ctx, Principal principal);
     }
 
-    /** Lets through to {@code handler} only who is known, and not too often. */
+    /** Lets through to {@code handler} only who is known, and not too often. For resources without entity tags. */
     Handler known(ForPrincipal handler) {
+        return conditional((ctx, principal) -> {
+            TagList.requireNoneFails(ctx);
+            handler.handle(ctx, principal);
+        });
+    }
+
+    /** The same for a handler that evaluates {@code If-Match} and {@code If-None-Match} itself. */
+    Handler conditional(ForPrincipal handler) {
         return ctx -> {
             Principal principal = authenticator.authenticate(credentials(ctx), origin(ctx));
             rate.count(principal.subject());

@@ -33,6 +33,11 @@ public record PathRule(Effect effect, Path path) {
         return new PathRule(Effect.DENY, Path.parse(path));
     }
 
+    /** Whether this rule decides a node that {@code other} would decide without it. */
+    public boolean overrules(PathRule other) {
+        return touches(other.path) && BY_WEIGHT.compare(this, other) < 0;
+    }
+
     private int keyCount() {
         return path.elements().stream()
                 .mapToInt(element -> element.keys().size())

@@ -1,11 +1,13 @@
 package dev.trimtab.core.changeset;
 
 import dev.trimtab.core.transaction.Operation;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -29,9 +31,20 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
      *
      * @param before what stood there when it was added, in RFC 7951 JSON: of an update only what it writes to; null if nothing did, or
      *     nothing that its owner may read
+     * @param within the innermost list entry or presence container that it changes and that existed then; the root if there was none
+     * @param secrets a fingerprint of each secret that is masked in {@code before}, by its path; never shown
      */
     public record Change(
-            long number, Operation operation, @Nullable String before) {}
+            long number, Operation operation, @Nullable String before, Path within, Map<String, Long> secrets) {
+        public Change {
+            secrets = Map.copyOf(secrets);
+        }
+
+        /** The same as somebody may see it. */
+        Change shown(Operation shownOperation, @Nullable String shownBefore) {
+            return new Change(number, shownOperation, shownBefore, within, secrets);
+        }
+    }
 
     public ChangeSet {
         changes = List.copyOf(changes);
@@ -61,9 +74,9 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
         return new ChangeSet(id, other, created, edited, next, changes);
     }
 
-    ChangeSet with(Operation operation, @Nullable String before) {
+    ChangeSet with(Operation operation, @Nullable String before, Path within, Map<String, Long> secrets) {
         List<Change> more = new ArrayList<>(changes);
-        more.add(new Change(next, operation, before));
+        more.add(new Change(next, operation, before, within, secrets));
         return new ChangeSet(id, title, created, edited, next + 1, more);
     }
 

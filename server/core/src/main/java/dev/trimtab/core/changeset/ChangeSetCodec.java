@@ -17,10 +17,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** A change set as the store keeps it: a JSON object whose first members are the format's version and the time of the last edit. */
 final class ChangeSetCodec {
     private static final int VERSION = 1;
+
+    /** Begins the name of a member that has the fingerprint of a secret; its path follows. */
+    private static final String SECRET = "secret ";
+
     private static final JsonFactory JSON = new JsonFactory();
 
     private ChangeSetCodec() {}
@@ -61,6 +66,12 @@ final class ChangeSetCodec {
         }
         if (change.before() != null) {
             out.writeStringField("before", change.before());
+        }
+        if (!change.within().isRoot()) {
+            out.writeStringField("within", change.within().toString());
+        }
+        for (Map.Entry<String, Long> secret : new TreeMap<>(change.secrets()).entrySet()) {
+            out.writeStringField(SECRET + secret.getKey(), Long.toString(secret.getValue()));
         }
         out.writeEndObject();
     }
@@ -129,7 +140,18 @@ final class ChangeSetCodec {
             in.nextToken();
             texts.put(name, in.getText());
         }
-        return new ChangeSet.Change(Long.parseLong(text("number", texts)), operation(texts), texts.get("before"));
+        Map<String, Long> secrets = new HashMap<>();
+        texts.forEach((name, text) -> {
+            if (name.startsWith(SECRET)) {
+                secrets.put(name.substring(SECRET.length()), Long.parseLong(text));
+            }
+        });
+        return new ChangeSet.Change(
+                Long.parseLong(text("number", texts)),
+                operation(texts),
+                texts.get("before"),
+                Path.parse(texts.getOrDefault("within", "/")),
+                secrets);
     }
 
     private static Operation operation(Map<String, String> texts) {

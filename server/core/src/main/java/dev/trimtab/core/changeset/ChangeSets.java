@@ -220,7 +220,8 @@ public final class ChangeSets {
                 .orElseThrow(() -> new Failure.FailedPrecondition(operation.path() + " of target " + operation.target()
                                 + " is not there after the other operations")
                         .asException());
-        String before = placed.standing(reviews.present(owner, operation.target()));
+        Optional<VisibleTarget> present = reviews.present(owner, operation.target());
+        String before = placed.standing(present);
         ChangeSet rest = edited.isAnyIn(operation.target(), placed.at().path())
                 ? set.without(change -> placed.isAbove(change.operation())
                         && reviews.place(owner, change.operation(), preview)
@@ -234,7 +235,8 @@ public final class ChangeSets {
                         .map(ChangeSet.Change::operation)
                         .noneMatch(other -> other.target().equals(operation.target())
                                 && Placed.leads(other.path(), placed.at().path()));
-        return removesNothing ? rest : rest.with(placed.canonical(), before);
+        Path within = placed.within(present, rest.changes().size() < set.changes().size() ? set.changes() : List.of());
+        return removesNothing ? rest : rest.with(placed.canonical(), before, within, placed.secrets(present));
     }
 
     /** Takes one change out. */
@@ -266,9 +268,7 @@ public final class ChangeSets {
             Operation operation = change.operation();
             return find(owner, set.id(), operation.target())
                     .filter(target -> target.model().root().hasSecrets())
-                    .map(target -> new ChangeSet.Change(
-                            change.number(),
-                            Placed.of(target.model(), operation, Optional.of(target))
+                    .map(target -> change.shown(Placed.of(target.model(), operation, Optional.of(target))
                                     .masked(),
                             change.before()))
                     .orElse(change);

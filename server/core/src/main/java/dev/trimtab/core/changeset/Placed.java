@@ -19,13 +19,17 @@ import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.MergeReach;
+import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
@@ -71,7 +75,7 @@ record Placed(
             case Operation.Replace(var target, var _, var _) ->
                 new Operation.Replace(target, path, requireNonNull(value));
             case Operation.Delete(var target, var _) -> new Operation.Delete(target, path);
-            case Operation.Require(var target, var _, var seen) -> new Operation.Require(target, path, seen);
+            case Operation.Require(var target, var _, var condition) -> new Operation.Require(target, path, condition);
         };
     }
 
@@ -87,9 +91,50 @@ record Placed(
     }
 
     private Optional<String> seen(VisibleTarget target, NormalizedNode present) {
-        NormalizedNode reached =
-                operation instanceof Operation.Update && value != null ? MergeReach.in(present, value) : present;
-        return reached == null ? Optional.empty() : text(target, at, reached);
+        return reached(present).flatMap(node -> text(target, at, node));
+    }
+
+    private Optional<NormalizedNode> reached(NormalizedNode present) {
+        return Optional.ofNullable(
+                operation instanceof Operation.Update && value != null ? MergeReach.in(present, value) : present);
+    }
+
+    /** Fingerprints of the secrets that are masked in what is {@link #standing} there. */
+    Map<String, Long> secrets(Optional<VisibleTarget> present) {
+        return present.filter(target -> at.schema().hasSecrets() && target.model().equals(model))
+                .<Map<String, Long>>flatMap(target -> target.view().snapshot().read(at.id())
+                        .flatMap(this::reached)
+                        .map(node -> SecretLeaves.masked(at, node, target.visibility())))
+                .orElse(Map.of());
+    }
+
+    /**
+     * The innermost object that the operation changes a part of, and would make again if somebody deleted it: a list entry or a presence
+     * container. The root if none exists.
+     *
+     * @param earlier changes that the operation may take the place of; what they were within counts, also if it is gone by now
+     */
+    Path within(Optional<VisibleTarget> present, List<ChangeSet.Change> earlier) {
+        if (operation instanceof Operation.Delete || at.path().isRoot()) {
+            return Path.ROOT;
+        }
+        Set<Path> known = earlier.stream()
+                .filter(change -> isAbove(change.operation()))
+                .map(ChangeSet.Change::within)
+                .collect(Collectors.toSet());
+        Path path = isWhole() ? at.path().parent() : at.path();
+        while (!path.isRoot() && !known.contains(path) && !isObjectIn(present, path)) {
+            path = path.parent();
+        }
+        return path;
+    }
+
+    private boolean isObjectIn(Optional<VisibleTarget> present, Path path) {
+        Instance place = PathResolver.logged(model, path);
+        return (place.isEntry() || place.schema().presence())
+                && present.filter(target -> target.model().equals(model) && target.visibility().visible(path))
+                        .flatMap(target -> target.view().snapshot().read(place.id()))
+                        .isPresent();
     }
 
     /** A node in RFC 7951 JSON, without what is hidden; empty if nothing is left. */
@@ -130,7 +175,7 @@ record Placed(
     }
 
     /** Whether nothing of what was there before is left. */
-    private boolean isWhole() {
+    boolean isWhole() {
         Kind kind = at.schema().kind();
         return !(operation instanceof Operation.Update) || kind == Kind.LEAF || kind == Kind.LEAF_LIST;
     }

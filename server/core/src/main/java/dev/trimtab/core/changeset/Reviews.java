@@ -11,6 +11,7 @@ import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.transaction.Command;
 import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.Preview;
+import dev.trimtab.core.transaction.TargetChange;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out what change sets lead to, and remembers it as long as it is true. Thread-safe. */
@@ -72,9 +74,7 @@ final class Reviews {
     Drafts.Draft seen(Principal owner, Drafts.Draft draft) {
         return draft.as(set -> {
             Map<TargetId, Optional<VisibleTarget>> present = present(owner, set);
-            return set.with(change -> new ChangeSet.Change(
-                    change.number(),
-                    change.operation(),
+            return set.with(change -> change.shown(change.operation(),
                     seen(
                             change,
                             Objects.requireNonNull(
@@ -129,12 +129,20 @@ final class Reviews {
         }
         Instance at = present.resolve(path);
         Optional<String> now = present.view().snapshot().read(at.id()).flatMap(node -> Placed.text(present, at, node));
-        if (now.equals(after(present, at.path(), preview))) {
+        if (now.equals(after(present, at.path(), preview)) && !showsChangeOfSecret(target, at, preview)) {
             return Optional.empty();
         }
         return Optional.of(now.<Operation>map(json -> new Operation.Replace(
                         target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)))
                 .orElseGet(() -> new Operation.Delete(target, path)));
+    }
+
+    /** A secret that is written counts as changed, whatever its value: otherwise a restoration would confirm a guess. */
+    private static boolean showsChangeOfSecret(TargetId target, Instance at, Preview preview) {
+        TargetChange change = preview.changes().get(target);
+        return at.schema().hasSecrets()
+                && change != null
+                && change.edits().stream().anyMatch(edit -> Placed.leads(at.path(), edit.path()));
     }
 
     /** An operation in its place; empty where the preview has no such place. */
@@ -171,11 +179,55 @@ final class Reviews {
             if (placed != null) {
                 Optional<VisibleTarget> target =
                         Objects.requireNonNull(present.get(change.operation().target()));
-                conflicts.add(conflicts(placed, change.before(), target, later, preview));
+                conflicts.add(deletion(placed, change.within(), target, later, preview)
+                        .map(List::of)
+                        .orElseGet(() -> Stream.concat(
+                                        conflicts(placed, change.before(), target, later, preview).stream(),
+                                        changedSecrets(placed, change.secrets(), target, later, preview))
+                                .toList()));
                 later.add(placed);
             }
         }
-        return conflicts.reversed().stream().flatMap(List::stream).toList();
+        return conflicts.reversed().stream().flatMap(List::stream).distinct().toList();
+    }
+
+    /** The object that an operation changes a part of, if somebody has deleted it and the change set would bring it back. */
+    private static Optional<Conflict> deletion(
+            Placed placed, Path within, Optional<VisibleTarget> present, List<Placed> later, Preview preview) {
+        TargetId target = placed.operation().target();
+        if (within.isRoot() || isReplaced(target, within, later)) {
+            return Optional.empty();
+        }
+        return present.filter(seen -> seen.model().equals(placed.model()) && seen.visibility().visible(within))
+                .filter(seen -> seen.view().snapshot().read(PathResolver.logged(seen.model(), within).id()).isEmpty())
+                .flatMap(seen -> after(seen, within, preview))
+                .map(mine -> new Conflict(target, within, "{}", null, mine));
+    }
+
+    private static boolean isReplaced(TargetId target, Path path, List<Placed> later) {
+        return later.stream().anyMatch(one -> one.operation().target().equals(target) && one.isWhole() && one.decides(path));
+    }
+
+    /** The secrets that others have changed, although they look the same. The change set's own value is not compared with theirs. */
+    private static Stream<Conflict> changedSecrets(
+            Placed placed, Map<String, Long> before, Optional<VisibleTarget> present, List<Placed> later, Preview preview) {
+        if (before.isEmpty() || present.isEmpty()) {
+            return Stream.empty();
+        }
+        TargetId target = placed.operation().target();
+        VisibleTarget seen = present.get();
+        return placed.secrets(present).entrySet().stream()
+                .filter(now -> !now.getValue().equals(before.getOrDefault(now.getKey(), now.getValue())))
+                .map(now -> Path.parse(now.getKey()))
+                .filter(path -> !isDecided(target, path, later))
+                .map(path -> {
+                    String mask = text(seen, path).orElse(null);
+                    return new Conflict(target, path, mask, mask, after(seen, path, preview).orElse(null));
+                });
+    }
+
+    private static boolean isDecided(TargetId target, Path path, List<Placed> later) {
+        return later.stream().anyMatch(one -> one.operation().target().equals(target) && one.decides(path));
     }
 
     /**
@@ -199,9 +251,7 @@ final class Reviews {
             Path path = edit.path();
             String theirs = edit instanceof Edit.Put put ? put.json() : null;
             String mine = present.flatMap(seen -> after(seen, path, preview)).orElse(null);
-            boolean isDecidedLater =
-                    later.stream().anyMatch(one -> one.operation().target().equals(target) && one.decides(path));
-            if (!isDecidedLater && !Objects.equals(mine, theirs)) {
+            if (!isDecided(target, path, later) && !Objects.equals(mine, theirs)) {
                 conflicts.add(new Conflict(target, path, edit.before(), theirs, mine));
             }
         }
@@ -212,9 +262,11 @@ final class Reviews {
     private static Optional<String> after(VisibleTarget present, Path path, Preview preview) {
         return after(present.view().snapshot().target(), preview)
                 .map(snapshot -> new VisibleTarget(TargetView.of(snapshot), present.visibility()))
-                .flatMap(seen -> {
-                    var at = PathResolver.logged(seen.model(), path);
-                    return seen.view().snapshot().read(at.id()).flatMap(node -> Placed.text(seen, at, node));
-                });
+                .flatMap(seen -> text(seen, path));
+    }
+
+    private static Optional<String> text(VisibleTarget seen, Path path) {
+        Instance at = PathResolver.logged(seen.model(), path);
+        return seen.view().snapshot().read(at.id()).flatMap(node -> Placed.text(seen, at, node));
     }
 }

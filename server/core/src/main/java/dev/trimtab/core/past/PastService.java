@@ -9,6 +9,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.transaction.Backwards;
+import dev.trimtab.core.transaction.EarlierTargets;
 import dev.trimtab.core.transaction.TargetChange;
 import dev.trimtab.core.transaction.Transaction;
 import dev.trimtab.engine.failure.Failure;
@@ -31,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 
 /**
  * What targets were like, for those who may read them now: what is hidden from somebody now was never there. Thread-safe.
@@ -55,6 +56,7 @@ public final class PastService {
     private final ConfigStore store;
     private final Models models;
     private final ReadService reads;
+    private final EarlierTargets earlier;
     private final int farBack;
     private final Semaphore farReader = new Semaphore(1);
 
@@ -67,6 +69,7 @@ public final class PastService {
         this.store = store;
         this.models = models;
         this.reads = reads;
+        this.earlier = new EarlierTargets(store, models);
     }
 
     /**
@@ -77,25 +80,53 @@ public final class PastService {
      *     {@value #FAR_BACK} changes ago and somebody else is reading such a one
      */
     public VisibleTarget read(Principal principal, TargetId target, Revision revision) {
-        return before(reads.read(principal, Action.READ, target), revision);
+        return ownBefore(reads.read(principal, Action.READ, target), revision);
+    }
+
+    /** As {@link #before}, with nothing of a removed target whose name another one has got. */
+    private VisibleTarget ownBefore(VisibleTarget known, Revision revision) {
+        if (known.revision().equals(revision)) {
+            return known;
+        }
+        TargetId target = known.view().snapshot().target();
+        if (target.equals(TargetId.SYSTEM) && !known.visibility().seesAllOf(Path.ROOT)) {
+            TargetView past = before(known, revision).view();
+            return new VisibleTarget(past, earlier.ofSystem(known.visibility(), past.snapshot()));
+        }
+        Revision first = first(target);
+        if (revision.value() > 0 && revision.compareTo(first) < 0) { // at revision 0 every target is empty
+            throw notFound(target, revision, "it was added at revision " + first);
+        }
+        return before(known, revision);
+    }
+
+    /** The revision at which a target was added, empty. Revisions go on where a removed target of that name has left them. */
+    private Revision first(TargetId target) {
+        long added = earlier.addedBy(target);
+        return added == 0
+                ? Revision.NONE
+                : store.before(target, added, 1).stream()
+                        .findFirst()
+                        .map(last -> Objects.requireNonNull(last.revisions().get(target)))
+                        .orElse(Revision.NONE);
     }
 
     /**
      * The configuration in which somebody has seen a place, the newest one if it was the same in several.
      *
      * @param present of the target
-     * @param configured the place's {@link VisibleTarget#configured fingerprint} then
+     * @param isAsSeen whether a configuration has the place as it was then
      * @return empty if it was changed more than {@value #SEEN_MAX} changes of the target ago, or the target had another model
      */
-    public Optional<VisibleTarget> seen(VisibleTarget present, Instance place, long configured) {
+    public Optional<VisibleTarget> seen(VisibleTarget present, Instance place, Predicate<VisibleTarget> isAsSeen) {
         TargetSnapshot now = present.view().snapshot();
         var configuration = new PastConfiguration(now.served(), now.intended());
         var log = Backwards.of(store, now.target(), now.transaction() + 1);
+        long added = earlier.addedBy(now.target());
         for (int looked = 0; looked < SEEN_MAX && log.hasNext(); looked++) {
             Transaction transaction = log.next();
             TargetChange change = change(transaction, now.target());
-            if (change.migrated().isPresent()
-                    || !change.model().equals(now.model().id())) {
+            if (transaction.index() < added || change.migrated().isPresent() || !change.model().equals(now.model().id())) {
                 break;
             }
             configuration = configuration.before(change, models);
@@ -103,7 +134,7 @@ public final class PastService {
             var before = new VisibleTarget(
                     TargetView.of(snapshot(now.target(), revision, configuration, 0, Instant.EPOCH)),
                     present.visibility());
-            if (isAbout(change, place.path()) && before.configured(place).equals(OptionalLong.of(configured))) {
+            if (isAbout(change, place.path()) && isAsSeen.test(before)) {
                 return Optional.of(before);
             }
         }
@@ -124,8 +155,9 @@ public final class PastService {
     public Difference difference(Principal principal, TargetId target, Revision from, Revision to) {
         boolean forwards = from.compareTo(to) <= 0;
         VisibleTarget newer = read(principal, target, forwards ? to : from);
-        VisibleTarget older = before(newer, forwards ? from : to);
-        return forwards ? Difference.of(older, newer) : Difference.of(newer, older);
+        VisibleTarget older = ownBefore(newer, forwards ? from : to);
+        // What is hidden at either end is hidden in the difference.
+        return forwards ? Difference.of(older, new VisibleTarget(newer.view(), older.visibility())) : Difference.of(newer, older);
     }
 
     /**

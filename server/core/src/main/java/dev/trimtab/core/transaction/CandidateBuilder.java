@@ -264,6 +264,9 @@ final class CandidateBuilder {
         if (!mistakes.has(TargetId.SYSTEM)) { // an entry that breaks rules may lack what makes a model
             models.follow(system.edits(), after);
             failIfInvalid(TargetId.SYSTEM);
+            NormalizedNode before = system.tip().getRootNode().dataBefore();
+            violations.addAll(new DenyCheck(system.tree().served(), models::all, after).of(system.edits(), before));
+            failIfInvalid(TargetId.SYSTEM);
         }
         targets.follow(system.edits(), after, byTarget);
         targets.removed().forEach(this::clear);

@@ -37,12 +37,14 @@ public final class History {
     private final Models models;
     private final VisibleChanges visible;
     private final Authorizer authorizer;
+    private final EarlierTargets earlier;
 
     public History(ConfigStore store, Models models, Authorizer authorizer) {
         this.store = store;
         this.models = models;
         this.visible = new VisibleChanges(models, authorizer);
         this.authorizer = authorizer;
+        this.earlier = new EarlierTargets(store, models);
     }
 
     /**
@@ -82,9 +84,13 @@ public final class History {
         var below = new ChangesBelow(models, filter.path());
         List<Entry> entries = new ArrayList<>();
         Backwards log = backwards(filter, before);
+        long added = filter.target().map(earlier::addedBy).orElse(0L);
         int looked = 0;
         while (log.hasNext()) {
             Transaction transaction = log.next();
+            if (transaction.index() < added) {
+                return new Page(entries, OptionalLong.empty(), Optional.empty()); // the rest is of a removed target
+            }
             if (isWellBefore(transaction.time(), filter.since())) {
                 break;
             }
@@ -210,8 +216,14 @@ public final class History {
 
     private Optional<Transaction> seen(Principal principal, Transaction transaction) {
         Map<TargetId, TargetChange> targets = new TreeMap<>();
+        boolean seesRemoved = EarlierTargets.areShownTo(principal, authorizer);
         transaction.targets().forEach((target, change) -> {
-            TargetChange seen = visible.of(change, principal, target);
+            if (!seesRemoved && earlier.addedBy(target) > transaction.index()) {
+                return;
+            }
+            TargetChange seen = seesRemoved || !target.equals(TargetId.SYSTEM)
+                    ? visible.of(change, principal, target)
+                    : visible.of(change, principal, target, reader -> earlier.ofSystem(reader, transaction.index()));
             if (!seen.edits().isEmpty()) {
                 targets.put(target, seen);
             }

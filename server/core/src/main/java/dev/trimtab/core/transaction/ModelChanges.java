@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -128,6 +129,14 @@ final class ModelChanges {
     Optional<ServedModel> find(ModelId id) {
         Optional<Added> change = changed.get(id);
         return change == null ? models.find(id) : change.map(Added::served);
+    }
+
+    /** All models that will be served once the candidate is committed. */
+    List<ServedModel> all() {
+        return Stream.concat(models.all().stream().map(served -> served.model().id()), changed.keySet().stream())
+                .distinct()
+                .flatMap(id -> find(id).stream())
+                .toList();
     }
 
     /** Makes the served models what the candidate, now committed, says. */

@@ -1,10 +1,13 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** One operation of a command, with an absolute path. */
 public sealed interface Operation {
@@ -30,21 +33,32 @@ public sealed interface Operation {
     record Create(TargetId target, Path path, Value value) implements Operation {}
 
     /**
-     * Changes nothing; a failure unless the node exists, or is as somebody has seen it.
+     * Changes nothing; a failure unless the node exists, or a condition holds there.
      *
-     * @param seen null if it only has to exist
+     * @param condition null if it only has to exist
      */
-    record Require(TargetId target, Path path, @Nullable Seen seen) implements Operation {
+    record Require(TargetId target, Path path, @Nullable Condition condition) implements Operation {
         public Require(TargetId target, Path path) {
             this(target, path, null);
         }
     }
 
     /**
-     * What was configured at a place when somebody looked.
+     * What has to be true of a place.
      *
-     * @param fingerprint as {@link dev.trimtab.engine.json.Fingerprint#configured} has it
-     * @param reader what they could see
+     * @param id tells it from other conditions, for idempotency keys
      */
-    record Seen(long fingerprint, Visibility reader) {}
+    record Condition(long id, Check check) {}
+
+    /** Looks at a place in the tree that a command is built on. Thread-safe and quick. */
+    @FunctionalInterface
+    interface Check {
+        /**
+         * Why the command is refused; empty if it is not.
+         *
+         * @param node null if nothing is there
+         * @param annotations the tree's list of the annotations of all nodes below the root; null if it has none
+         */
+        Optional<Failure> failure(Instance at, @Nullable NormalizedNode node, @Nullable NormalizedNode annotations);
+    }
 }

@@ -49,7 +49,7 @@ final class OperationsDigest {
     private void write(Operation operation) throws IOException {
         switch (operation) {
             case Operation.Delete _ -> out.writeByte(1);
-            case Operation.Require require -> writeCondition(require.seen());
+            case Operation.Require require -> writeCondition(require.condition());
             case Operation.Replace replace -> write(2, replace.value());
             case Operation.Update update -> write(3, update.value());
             case Operation.Create create -> write(4, create.value());
@@ -58,12 +58,12 @@ final class OperationsDigest {
         write(operation.path().toString());
     }
 
-    private void writeCondition(Operation.@Nullable Seen seen) throws IOException {
-        if (seen == null) {
+    private void writeCondition(Operation.@Nullable Condition condition) throws IOException {
+        if (condition == null) {
             out.writeByte(5);
         } else {
             out.writeByte(6);
-            out.writeLong(seen.fingerprint());
+            out.writeLong(condition.id());
         }
     }
 

@@ -2,7 +2,6 @@ package dev.trimtab.core.transaction;
 
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Decoded;
-import dev.trimtab.engine.json.Fingerprint;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.CanonicalPaths;
@@ -18,7 +17,6 @@ import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -49,13 +47,13 @@ sealed interface Step {
         /**
          * Looks at the configuration before the command changes it.
          *
-         * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound} if the node does not exist, {@code
-         *     FailedPrecondition} with its place if it is not as it was seen
+         * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound} if the node does not exist, or as
+         *     the condition says
          */
         void requireHolds(LoadedModel model, TreeDraft draft) {
             Optional<NormalizedNode> node = draft.read(at.id());
-            Operation.Seen seen = operation.seen();
-            if (seen == null) {
+            Operation.Condition condition = operation.condition();
+            if (condition == null) {
                 if (node.isEmpty()) {
                     throw new Failure.NotFound(operation.path() + " does not exist").asException();
                 }
@@ -63,12 +61,9 @@ sealed interface Step {
             }
             NormalizedNode annotations =
                     Annotations.below(model).flatMap(draft::read).orElse(null);
-            OptionalLong present = Fingerprint.configured(at, node.orElse(null), annotations, seen.reader());
-            if (!present.equals(OptionalLong.of(seen.fingerprint()))) {
-                var place = new Failure.FailedPrecondition.Place(operation.target(), at.path());
-                throw new Failure.FailedPrecondition(at.path() + " has changed since it was read", List.of(place))
-                        .asException();
-            }
+            condition.check().failure(at, node.orElse(null), annotations).ifPresent(failure -> {
+                throw failure.asException();
+            });
         }
     }
 

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -51,7 +52,9 @@ public final class TransactionService implements AutoCloseable {
     private static final int KEY_MAX = 200;
 
     private final ConfigStore store;
-    private final VisibleChanges visible;
+    private final DryRunChanges dryRuns;
+    private final EarlierTargets earlierTargets;
+    private final Models models;
     private final VisibleFailures failures;
     private final Targets targets;
     private final Authorizer authorizer;
@@ -83,7 +86,9 @@ public final class TransactionService implements AutoCloseable {
             TransactionSettings settings) {
         this.audit = new CommandAudit(audit);
         this.store = store;
-        this.visible = new VisibleChanges(models, authorizer);
+        this.dryRuns = new DryRunChanges(new VisibleChanges(models, authorizer), targets, authorizer);
+        this.earlierTargets = new EarlierTargets(store, models);
+        this.models = models;
         this.failures = new VisibleFailures(authorizer);
         this.targets = targets;
         this.authorizer = authorizer;
@@ -114,6 +119,7 @@ public final class TransactionService implements AutoCloseable {
         committer.begin(store.acquire("proposals", "transaction service"));
         committer.follow();
         log.atInfo().addKeyValue("transaction", committer.followed()).log("configuration restored from the log");
+        DenyCheck.warn(models, targets);
         queue.start();
     }
 
@@ -178,7 +184,7 @@ public final class TransactionService implements AutoCloseable {
             var pending = new Pending(command, key, decoded, answers, abandoned, new CompletableFuture<>());
             try {
                 CommitResult result = queue.commit(pending);
-                return command.dryRun() ? result.withTargets(seen(command.principal(), result.targets())) : result;
+                return command.dryRun() ? result.withTargets(dryRuns.of(command, result.targets())) : result;
             } catch (UnansweredException e) {
                 if (abandoned.getAsBoolean()) {
                     throw Pending.GIVEN_UP.asException();
@@ -238,7 +244,7 @@ public final class TransactionService implements AutoCloseable {
             try {
                 Preview preview = committer.previews().of(allowed, mistakes, answers);
                 return preview.seen(
-                        seen(command.principal(), preview.changes()),
+                        dryRuns.of(allowed, preview.changes()),
                         mistaken -> failures.of(command.principal(), mistaken));
             } catch (UnansweredException e) {
                 answers = answers.with(e.questions());
@@ -250,13 +256,6 @@ public final class TransactionService implements AutoCloseable {
     /** Whether a preview would still come to the same, as far as the configurations decide it. */
     public boolean isCurrent(Preview preview) {
         return committer.previews().isCurrent(preview);
-    }
-
-    /** Who may write may not read everything: a preview tells as much as the history would. */
-    private Map<TargetId, TargetChange> seen(Principal principal, Map<TargetId, TargetChange> changes) {
-        Map<TargetId, TargetChange> seen = new HashMap<>();
-        changes.forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
-        return seen;
     }
 
     /**
@@ -310,12 +309,14 @@ public final class TransactionService implements AutoCloseable {
         Principal principal = request.principal();
         long index = request.index();
         Transaction transaction = History.find(index, store);
-        if (transaction.targets().keySet().stream().noneMatch(target -> maySee(principal, target))) {
+        Predicate<TargetId> isGone = target ->
+                !EarlierTargets.areShownTo(principal, authorizer) && earlierTargets.addedBy(target) > index;
+        if (transaction.targets().keySet().stream().noneMatch(target -> maySee(principal, target) && !isGone.test(target))) {
             throw History.notFound(index).asException();
         }
         Rollback rollback = Rollback.of(transaction, targets);
         Command command = rollback.command(request);
-        if (!mayDoAll(command, Action.ROLLBACK) || !mayDoAll(command, Action.WRITE)) {
+        if (transaction.targets().keySet().stream().anyMatch(isGone) || !mayDoAll(command, Action.ROLLBACK) || !mayDoAll(command, Action.WRITE)) {
             // Without the places: the history does not show all of them to everybody.
             var denied = new Failure.Denied(
                     principal.subject() + " may not undo transaction " + index + ", or not all of what it changed");

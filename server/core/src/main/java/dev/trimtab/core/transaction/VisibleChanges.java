@@ -6,21 +6,28 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Shows changes as far as somebody may read what they changed. */
 record VisibleChanges(Models models, Authorizer authorizer) {
 
     /** The configuration before a migration is for a rollback alone. */
     TargetChange of(TargetChange change, Principal reader, TargetId target) {
+        return of(change, reader, target, UnaryOperator.identity());
+    }
+
+    /** @param less hides more than the policy does */
+    TargetChange of(TargetChange change, Principal reader, TargetId target, UnaryOperator<Visibility> less) {
         PolicyDecision decision = authorizer.decide(reader, Action.READ, target);
         List<Edit> seen = models.find(change.model())
                 .map(served -> served.model())
                 .map(model -> VisibleEdits.of(
-                        model, change.edits(), authorizer.visibility(decision, reader, target, model.root())))
+                        model, change.edits(), less.apply(authorizer.visibility(decision, reader, target, model.root()))))
                 .orElseGet(() -> ofUnknownModel(change.edits(), reader, target, decision));
         return new TargetChange(
                 change.model(), change.revision(), seen, change.migrated().map(one -> one.seenBy(decision)));

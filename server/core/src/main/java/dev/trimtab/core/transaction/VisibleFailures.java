@@ -11,10 +11,23 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Tells somebody what is wrong with a change, but not where, if it is a place that they may neither read nor change. */
+/**
+ * Tells somebody what is wrong with a change, but not where, if it is a place that they may neither read nor change; and never a value that
+ * they may not read.
+ */
 record VisibleFailures(Authorizer authorizer) {
     private static final String SOMEWHERE = "a place that you may not see";
+
+    /** Of rules between places, which a change can break at a place that it does not write. Source: RFC 7950, section 15. */
+    private static final Set<String> BETWEEN_PLACES = Set.of("data-not-unique", "instance-required");
+
+    /** How a violation of {@code unique} names the other entry. */
+    private static final Pattern OTHER_ENTRY = Pattern.compile("(has the same [^/]* as )(/.*)", Pattern.DOTALL);
 
     FailureException of(Principal principal, FailureException thrown) {
         if (thrown instanceof MistakesException all) {
@@ -43,23 +56,37 @@ record VisibleFailures(Authorizer authorizer) {
             return violations;
         }
         PolicyDecision writer = authorizer.decide(principal, Action.WRITE, target);
-        List<Path> hidden = violations.stream()
-                .map(Violation::path)
-                .filter(path -> reader.access(path) == Access.NONE && writer.access(path) == Access.NONE)
-                .distinct()
+        Predicate<Violation> isHidden = violation -> reader.access(violation.path()) == Access.NONE
+                && (writer.access(violation.path()) == Access.NONE
+                        || BETWEEN_PLACES.contains(String.valueOf(violation.appTag())));
+        List<Path> hidden = violations.stream().filter(isHidden).map(Violation::path).distinct().toList();
+        return violations.stream()
+                .map(violation -> isHidden.test(violation) ? somewhere(violation) : seen(violation, hidden, reader))
                 .toList();
-        return violations.stream().map(violation -> seen(violation, hidden)).toList();
     }
 
-    private static Violation seen(Violation violation, List<Path> hidden) {
-        if (hidden.contains(violation.path())) {
-            return new Violation(
-                    Path.ROOT, violation.rule(), null, "this rule is broken at " + SOMEWHERE, violation.appTag());
+    private static Violation somewhere(Violation violation) {
+        return new Violation(Path.ROOT, violation.rule(), null, "this rule is broken at " + SOMEWHERE, violation.appTag());
+    }
+
+    private static Violation seen(Violation violation, List<Path> hidden, PolicyDecision reader) {
+        String message = violation.message();
+        Matcher other = OTHER_ENTRY.matcher(message);
+        if (violation.rule().equals("unique") && other.matches() && !mayRead(reader, other.group(2))) {
+            message = other.group(1) + SOMEWHERE;
         }
-        String message = violation.message(); // it may name another place, which has the same value
-        for (Path path : hidden) {
+        for (Path path : hidden) { // the message of a plugin may name any place
             message = message.replace(path.toString(), SOMEWHERE);
         }
-        return new Violation(violation.path(), violation.rule(), violation.value(), message, violation.appTag());
+        String value = reader.access(violation.path()) == Access.NONE ? null : violation.value();
+        return new Violation(violation.path(), violation.rule(), value, message, violation.appTag());
+    }
+
+    private static boolean mayRead(PolicyDecision reader, String path) {
+        try {
+            return reader.access(Path.parse(path)) != Access.NONE;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 }

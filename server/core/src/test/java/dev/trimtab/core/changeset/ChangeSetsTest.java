@@ -2,6 +2,7 @@ package dev.trimtab.core.changeset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -491,5 +492,44 @@ final class ChangeSetsTest {
             assertThat(catchThrowableOfType(FailureException.class, other::call).failure())
                     .isInstanceOf(Failure.NotFound.class);
         }
+    }
+
+    @Test
+    void objectThatWasDeletedMeanwhileIsAConflictAndDoesNotComeBack() {
+        server.commit(replace(HOUSE, "/room[name=hall]", "{}"));
+        String id = begin(ANN, update("/room[name=hall]/note", "'w'"));
+        server.commit(delete("/room[name=hall]"));
+        sets.add(ANN, id, List.of(update("/room[name=hall]/note", "'wide'")));
+
+        assertThat(sets.review(ANN, id).conflicts()).singleElement().satisfies(conflict -> {
+            assertThat(conflict.path()).hasToString("/room[name=hall]");
+            assertThat(conflict.now()).isNull();
+            assertThat(conflict.mine()).contains("wide");
+        });
+        assertThatThrownBy(() -> sets.commit(ANN, id, COMMIT)).isInstanceOf(ConflictsException.class);
+        assertThat(present("/room[name=hall]/name")).isEmpty();
+
+        sets.add(ANN, id, List.of(replace(HOUSE, "/room[name=hall]", "{'note': 'wide'}")));
+        sets.commit(ANN, id, COMMIT);
+        assertThat(present("/room[name=hall]/note")).isEqualTo("wide");
+    }
+
+    @Test
+    void objectThatAChangeSetMakesByOneOfItsLeavesIsNoConflict() {
+        String id = begin(ANN, update("/room[name=new]/note", "'n'"), update("/room[name=new]/note", "'new'"));
+
+        assertThat(sets.review(ANN, id).conflicts()).isEmpty();
+    }
+
+    @Test
+    void changeSetThatWasStoredWithoutWhatItsChangesAreWithinIsRead() {
+        String stored = """
+                {"v":1,"edited":"2026-12-01T12:00:00Z","created":"2026-12-01T12:00:00Z","title":"","next":2,"changes":[\
+                {"number":"1","target":"house","path":"/lamp[name=a]/watts","operation":"update","value":"11","before":"10"}]}""";
+
+        ChangeSet set = ChangeSetCodec.decode("old", stored.getBytes(StandardCharsets.UTF_8));
+
+        assertThat(set.changes().getFirst().within()).isEqualTo(Path.ROOT);
+        assertThat(ChangeSetCodec.encode(set)).asString(StandardCharsets.UTF_8).isEqualTo(stored);
     }
 }

@@ -81,8 +81,7 @@ class PastServiceTest {
         commit(entry("2.0.0"));
         commit(new Operation.Delete(TARGET, Path.parse("/box[name=c]")));
         commit(update(TARGET, "/box[name=d]", "{\"size\":4}"));
-        server.commit(new Operation.Delete(TargetId.SYSTEM, Path.parse("/system/targets/target[name=t]")));
-        configurations.add("{}");
+        commit(new Operation.Delete(TARGET, Path.ROOT));
         server.commit(entry("1.0.0"));
         commit(update(TARGET, "/box[name=e]", "{\"colour\":\"blue\"}"));
     }
@@ -172,10 +171,12 @@ class PastServiceTest {
         assertThat(json(bounded.read(ADMIN, TARGET, new Revision(5)))).isEqualTo(configurations.get(5));
     }
 
-    /** The server's store, which runs the next of the actions before it answers a call. */
+    /** The server's store, which runs the next of the actions before a walk back through the log reads from it. */
     private ConfigStore storeThatRunsFirst(Queue<Runnable> actions) {
         return Reflection.newProxy(ConfigStore.class, (_, method, arguments) -> {
-            Optional.ofNullable(actions.poll()).ifPresent(Runnable::run);
+            if (method.getName().equals("before") && (int) arguments[2] > 1) {
+ Optional.ofNullable(actions.poll()).ifPresent(Runnable::run);
+}
             return method.invoke(server.store(), arguments);
         });
     }
@@ -255,5 +256,20 @@ class PastServiceTest {
         var plain = new JsonWriter.Options(false, false, Content.CONFIG, 0).withAnnotations();
         byte[] text = target.json(target.require(Path.ROOT, Content.CONFIG), plain);
         return new String(text, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void revisionsOfARemovedTargetAreNotThoseOfTheNextOneWithItsName() {
+        assertThat(json(past.read(ADMIN, TARGET, new Revision(1)))).isEqualTo(configurations.get(1));
+        server.commit(new Operation.Delete(TargetId.SYSTEM, Path.parse("/system"))); // revision 10
+        server.commit(entry("1.0.0"));
+        for (int size = 0; size < 150; size++) { // more than are read one by one
+            server.commit(update(TARGET, "/box[name=z]/size", Integer.toString(size)));
+        }
+
+        assertThat(failure(ADMIN, 9))
+                .isEqualTo(new Failure.NotFound("target t has no revision 9: it was added at revision 10"));
+        assertThat(json(past.read(ADMIN, TARGET, new Revision(10)))).isEqualTo("{}");
+        assertThat(json(past.read(ADMIN, TARGET, new Revision(11)))).contains("z");
     }
 }

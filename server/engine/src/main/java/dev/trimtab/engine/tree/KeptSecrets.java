@@ -2,9 +2,7 @@ package dev.trimtab.engine.tree;
 
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.PathExpansion;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
@@ -13,11 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
-import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerChild;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
-import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
-import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The secrets that a write leaves as they are: its value has the {@link Mask} in their places. */
@@ -33,37 +26,12 @@ public final class KeptSecrets {
     /** Looks them up before {@code written} is written to {@code at}. */
     public static KeptSecrets of(TreeDraft draft, Instance at, NormalizedNode written) {
         var kept = new KeptSecrets(draft);
-        if (at.schema().hasSecrets()) {
-            kept.look(at.schema(), at.id(), at.path(), written);
+        for (Match secret : SecretLeaves.in(at, written)) {
+            if (Mask.isIn(secret.node())) {
+                kept.keep(secret.instance().id(), secret.instance().path());
+            }
         }
         return kept;
-    }
-
-    private void look(SchemaNode schema, YangInstanceIdentifier id, Path path, NormalizedNode node) {
-        switch (node) {
-            case MapNode list -> {
-                for (MapEntryNode entry : list.body()) {
-                    Path place = path.parent().child(PathExpansion.element(schema, entry.name()));
-                    look(schema, id.node(entry.name()), place, entry);
-                }
-            }
-            case DataContainerNode container -> {
-                for (DataContainerChild child : container.body()) {
-                    SchemaNode below = child instanceof ChoiceNode
-                            ? schema
-                            : schema.child(child.name().getNodeType());
-                    if (below != null && below.hasSecrets()) {
-                        Path place = child instanceof ChoiceNode ? path : path.child(PathResolver.pathName(below));
-                        look(below, id.node(child.name()), place, child);
-                    }
-                }
-            }
-            default -> {
-                if (schema.isSecret() && Mask.isIn(node)) {
-                    keep(id, path);
-                }
-            }
-        }
     }
 
     private void keep(YangInstanceIdentifier id, Path path) {

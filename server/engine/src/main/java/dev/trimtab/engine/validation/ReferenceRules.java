@@ -2,6 +2,7 @@ package dev.trimtab.engine.validation;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.engine.xpath.XPathCompiler;
@@ -85,7 +86,8 @@ final class ReferenceRules {
         }
         Reference first = references.getFirst();
         boolean alone = references.size() == 1 && values.isEmpty();
-        String message = alone ? first.message(text) : "fits no type of the union: " + first.message(text);
+        String wrong = first.message(node.node().isSecret() ? Mask.TEXT : text);
+        String message = alone ? wrong : "fits no type of the union: " + wrong;
         report.add(context, alone ? first.name() : "union", message, APP_TAG);
     }
 }

@@ -1,0 +1,120 @@
+package dev.trimtab.core.transaction;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.ValueReader;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.SecretLeaves;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * What a dry run or a preview tells of a command's changes. Who may write may not read everything: it tells as much as the history would,
+ * and it is the same whether or not a written value equals one that the principal may not read. Otherwise it would confirm a guess.
+ */
+record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authorizer) {
+
+    Map<TargetId, TargetChange> of(Command command, Map<TargetId, TargetChange> changes) {
+        Principal principal = command.principal();
+        Map<TargetId, TargetChange> seen = new HashMap<>();
+        changes.forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
+        command.operations().stream()
+                .filter(operation -> !(operation instanceof Operation.Require))
+                .collect(Collectors.groupingBy(Operation::target))
+                .forEach((target, operations) -> targets.find(target)
+                        .flatMap(view -> withGuesses(principal, view.snapshot(), operations, seen.get(target)))
+                        .ifPresent(change -> seen.put(target, change)));
+        return seen;
+    }
+
+    /** A target's change as if each value differed that the principal cannot compare; empty where there is no such value. */
+    private Optional<TargetChange> withGuesses(
+            Principal principal, TargetSnapshot present, List<Operation> operations, @Nullable TargetChange seen) {
+        LoadedModel model = present.model();
+        PolicyDecision reader = authorizer.decide(principal, Action.READ, present.target());
+        Visibility visibility = authorizer.visibility(reader, principal, present.target(), model.root());
+        if (visibility.equals(Visibility.ALL) || (seen != null && !seen.model().equals(model.id()))) {
+            return Optional.empty();
+        }
+        Map<Path, Edit> secrets = new LinkedHashMap<>();
+        operations.stream()
+                .flatMap(operation -> secrets(model, operation).stream())
+                .filter(secret -> isGuess(secret, present, visibility))
+                .forEach(secret -> secrets.put(secret.instance().path(), masked(secret)));
+        if (secrets.isEmpty()
+                && operations.stream().allMatch(operation -> reader.allows(RulePath.of(model.root(), operation.path())))) {
+            return Optional.empty();
+        }
+        List<Edit> edits = together(seen == null ? List.of() : seen.edits(), secrets);
+        return Optional.of(
+                seen == null
+                        ? new TargetChange(model.id(), present.revision().next(), edits)
+                        : new TargetChange(seen.model(), seen.revision(), edits, seen.migrated()));
+    }
+
+    private static List<Match> secrets(LoadedModel model, Operation operation) {
+        Value value = operation.value();
+        if (value == null || !model.root().hasSecrets()) {
+            return List.of();
+        }
+        try {
+            Instance at = PathResolver.resolve(model, operation.path());
+            NormalizedNode node = at.schema().hasSecrets() ? ValueReader.readAnnotated(model, at, value).node() : null;
+            return node == null ? List.of() : SecretLeaves.in(at, node);
+        } catch (FailureException _) {
+            return List.of(); // the preview has refused the operation
+        }
+    }
+
+    private static boolean isGuess(Match written, TargetSnapshot present, Visibility visibility) {
+        Instance at = written.instance();
+        return !Mask.isIn(written.node())
+                && visibility.visible(at.path())
+                && !visibility.reveals(at.path())
+                && present.read(at.id()).isPresent();
+    }
+
+    private static Edit masked(Match secret) {
+        byte[] mask = JsonWriter.write(
+                secret.instance(), secret.node(), JsonWriter.Options.STRICT, Visibility.MASKED, Existence.STORED);
+        String json = new String(mask, StandardCharsets.UTF_8);
+        return new Edit.Put(secret.instance().path(), json, json);
+    }
+
+    /** The secrets come last, whether they differ or not; but not those that another edit removes or has in it. */
+    private static List<Edit> together(List<Edit> seen, Map<Path, Edit> secrets) {
+        List<Edit> edits = new ArrayList<>(seen);
+        edits.removeIf(edit -> edit instanceof Edit.Put && secrets.containsKey(edit.path()));
+        Set<Path> edited = edits.stream().map(Edit::path).collect(Collectors.toSet());
+        secrets.values().stream()
+                .filter(secret -> Stream.iterate(secret.path(), path -> !path.isRoot(), Path::parent).noneMatch(edited::contains))
+                .forEach(edits::add);
+        return edits;
+    }
+}

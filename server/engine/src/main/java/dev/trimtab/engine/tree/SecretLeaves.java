@@ -1,0 +1,79 @@
+package dev.trimtab.engine.tree;
+
+import dev.trimtab.engine.json.Fingerprint;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathExpansion;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerChild;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Finds the secret leaves and leaf-lists in a value. */
+public final class SecretLeaves {
+    private SecretLeaves() {}
+
+    /** Those in {@code node}, which stands or is written at {@code at}. Looks only where the model has secrets. */
+    public static List<Match> in(Instance at, NormalizedNode node) {
+        List<Match> found = new ArrayList<>();
+        if (at.schema().hasSecrets()) {
+            look(at, node, found);
+        }
+        return found;
+    }
+
+    /**
+     * A {@link Fingerprint} of each secret that a reader sees only as a mask, by its path. It would confirm a guess: never show it.
+     *
+     * @param node null if nothing is there
+     */
+    public static SortedMap<String, Long> masked(Instance at, @Nullable NormalizedNode node, Visibility reader) {
+        SortedMap<String, Long> fingerprints = new TreeMap<>();
+        for (Match secret : node == null ? List.<Match>of() : in(at, node)) {
+            Path path = secret.instance().path();
+            if (reader.visible(path) && !reader.reveals(path)) {
+                OptionalLong fingerprint = Fingerprint.configured(secret.instance(), secret.node(), null, Visibility.ALL);
+                fingerprints.put(path.toString(), fingerprint.orElse(0));
+            }
+        }
+        return fingerprints;
+    }
+
+    private static void look(Instance at, NormalizedNode node, List<Match> found) {
+        SchemaNode schema = at.schema();
+        switch (node) {
+            case MapNode list -> {
+                for (MapEntryNode entry : list.body()) {
+                    Path place = at.path().parent().child(PathExpansion.element(schema, entry.name()));
+                    look(new Instance(place, schema, at.id().node(entry.name())), entry, found);
+                }
+            }
+            case DataContainerNode container -> {
+                for (DataContainerChild child : container.body()) {
+                    SchemaNode below = child instanceof ChoiceNode ? schema : schema.child(child.name().getNodeType());
+                    if (below != null && below.hasSecrets()) {
+                        Path place = child instanceof ChoiceNode ? at.path() : at.path().child(PathResolver.pathName(below));
+                        look(new Instance(place, below, at.id().node(child.name())), child, found);
+                    }
+                }
+            }
+            default -> {
+                if (schema.isSecret()) {
+                    found.add(new Match(at, node));
+                }
+            }
+        }
+    }
+}
