@@ -111,6 +111,7 @@ public final class Server implements AutoCloseable {
                 new ArrayList<>(config.clients().stream().toList());
         oidc.ifPresent(each -> foreign.addAll(each.verifiers()));
         AuditLog audit = keep(AuditLog.open(data.resolve("audit"), config.audit(), authorizer, clock));
+        audit.follow(store);
         var identities =
                 Identities.of(store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, audit, clock);
 

@@ -1,6 +1,7 @@
 package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.RunningServer.Answer;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -207,5 +209,25 @@ class AuditTest {
             assertThat(line).endsWith(",\"hash\":\"" + previous + "\"}");
         }
         assertThat(lines).hasSizeGreaterThan(2);
+    }
+
+    @Test
+    void transactionWhoseEventAKillHasTakenIsInTheRecordAfterTheStart() throws IOException {
+        Path audit = folder.resolve("data/audit");
+        Map<Path, byte[]> before = new HashMap<>();
+        newest("");
+        try (var files = Files.list(audit)) {
+            for (Path file : files.toList()) {
+                before.put(file, Files.readAllBytes(file));
+            }
+        }
+        Answer added = server.send("POST", TARGETS, "{'name': 'lost', 'model': 'aether', 'version': '2.1.0'}");
+
+        server.restart(() ->
+                before.forEach((file, bytes) -> assertThatNoException().isThrownBy(() -> Files.write(file, bytes))));
+
+        JsonNode event = newest("action=change&user=admin");
+        assertThat(event.path("transaction")).isEqualTo(added.body().path("transaction"));
+        assertThat(event.path("recovered").asBoolean()).isTrue();
     }
 }

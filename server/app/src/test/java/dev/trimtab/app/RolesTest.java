@@ -417,7 +417,9 @@ class RolesTest {
         ok("POST", "/api/v1/targets", add.formatted("wesker"));
         long system = ok("GET", "/api/v1/targets/system", "").path("revision").asLong();
         ok("PUT", SITE.formatted("reused", "paris"), "{'display-name': 'wesker'}");
-        long deleted = ok("DELETE", SITE.formatted("reused", "paris"), "").path("transaction").asLong();
+        long deleted = ok("DELETE", SITE.formatted("reused", "paris"), "")
+                .path("transaction")
+                .asLong();
         ok("PUT", SITE.formatted("reused", "lyon"), "{'display-name': 'wesker'}");
         ok("DELETE", target, "");
         ok("POST", "/api/v1/targets", add.formatted("second"));
@@ -433,16 +435,22 @@ class RolesTest {
             assertThat(answer.body().toString()).as(path).doesNotContain("wesker");
         }
         for (String filter : List.of("", "?target=reused", "?target=system")) {
-            assertThat(server.sendAs("nina", "GET", "/api/v1/transactions" + filter, "").body().path("transactions"))
+            assertThat(server.sendAs("nina", "GET", "/api/v1/transactions" + filter, "")
+                            .body()
+                            .path("transactions"))
                     .as("the addition, and one site")
                     .hasSize(filter.isEmpty() ? 2 : 1);
         }
         assertThat(status("nina", "GET", target + "/data?revision=1", "")).isEqualTo(404);
         assertThat(status("nina", "GET", target + "/diff?from=3", "")).isEqualTo(404);
         assertThat(status("nina", "GET", "/api/v1/transactions/" + deleted, "")).isEqualTo(404);
-        assertThat(status("nina", "POST", "/api/v1/transactions/" + deleted + "/rollback", "")).isEqualTo(404);
-        assertThat(ok("GET", "/api/v1/transactions?target=reused", "").path("transactions")).hasSize(1);
-        assertThat(ok("GET", "/api/v1/transactions/" + deleted, "").toString()).as("for administrators").contains("wesker");
+        assertThat(status("nina", "POST", "/api/v1/transactions/" + deleted + "/rollback", ""))
+                .isEqualTo(404);
+        assertThat(ok("GET", "/api/v1/transactions?target=reused", "").path("transactions"))
+                .hasSize(1);
+        assertThat(ok("GET", "/api/v1/transactions/" + deleted, "").toString())
+                .as("for administrators")
+                .contains("wesker");
         ok("DELETE", target, "");
     }
 
@@ -459,8 +467,7 @@ class RolesTest {
             """)
     void denyThatDeniesNothingIsRefused(String allow, String deny, String reason) {
         Answer answer = server.send("PUT", SYSTEM + "/roles/role[name=wrong]", """
-                {'permission': [{'name': 'p', 'action': ['read'], 'all-targets': [null], 'allow': ['%s'], 'deny': ['%s']}]}"""
-                .formatted(allow, deny));
+                {'permission': [{'name': 'p', 'action': ['read'], 'all-targets': [null], 'allow': ['%s'], 'deny': ['%s']}]}""".formatted(allow, deny));
 
         assertThat(answer.status()).isEqualTo(422);
         assertThat(answer.body().path("detail").asText()).contains("permission[name=p]/deny", deny, reason);

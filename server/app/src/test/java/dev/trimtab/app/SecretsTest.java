@@ -345,7 +345,9 @@ class SecretsTest {
             Answer refused = server.sendAs(user, "POST", "/api/v1/transactions", """
                     {'operations': [{'operation': 'update', 'target': 'house', 'path': '/safe[name=cellar]/serial', 'value': '77'}]}""");
             assertThat(refused.status()).isEqualTo(422);
-            assertThat(refused.body().toString()).contains("same serial as a place that you may not see").doesNotContain("attic");
+            assertThat(refused.body().toString())
+                    .contains("same serial as a place that you may not see")
+                    .doesNotContain("attic");
         }
         assertThat(dryRun("wanda", safe + "[name=attic]/serial", "'77'"))
                 .as("nor does a dry run confirm a hidden value")
@@ -353,7 +355,9 @@ class SecretsTest {
     }
 
     private static String dryRun(String user, String path, String body) {
-        return ((ObjectNode) ok(user, "PUT", path + "&dry-run=true", body).body()).without("time").toString();
+        return ((ObjectNode) ok(user, "PUT", path + "&dry-run=true", body).body())
+                .without("time")
+                .toString();
     }
 
     @Test
@@ -361,7 +365,8 @@ class SecretsTest {
         assertThat(dryRun("olga", FRONT + "/code", "'swordfish'"))
                 .isEqualTo(dryRun("olga", FRONT + "/code", "'barracuda'"))
                 .contains("/door[name=front]/code");
-        assertThat(dryRun("olga", FRONT + "/spare", "['tuna', 'marlin']")).isEqualTo(dryRun("olga", FRONT + "/spare", "['cod']"));
+        assertThat(dryRun("olga", FRONT + "/spare", "['tuna', 'marlin']"))
+                .isEqualTo(dryRun("olga", FRONT + "/spare", "['cod']"));
         String upstairs = WHOLE.replace("'floor':1", "'floor':2");
         assertThat(dryRun("olga", FRONT, upstairs)).isEqualTo(dryRun("olga", FRONT, upstairs.replace("4711", "1234")));
 
@@ -371,14 +376,22 @@ class SecretsTest {
 
     /** A change set of olga with one update. */
     private static String draft(String path, String value) {
-        String set = "/api/v1/change-sets/" + ok("olga", "POST", "/api/v1/change-sets", "{}").body().path("id").asText();
+        String set = "/api/v1/change-sets/"
+                + ok("olga", "POST", "/api/v1/change-sets", "{}")
+                        .body()
+                        .path("id")
+                        .asText();
         add(set, "update", path, value);
         return set;
     }
 
     private static void add(String set, String operation, String path, String value) {
-        ok("olga", "POST", set + "/operations",
-                "{'operations': [{'operation': '%s', 'target': 'house', 'path': '%s', 'value': %s}]}".formatted(operation, path, value));
+        ok(
+                "olga",
+                "POST",
+                set + "/operations",
+                "{'operations': [{'operation': '%s', 'target': 'house', 'path': '%s', 'value': %s}]}"
+                        .formatted(operation, path, value));
     }
 
     @Test
@@ -401,7 +414,9 @@ class SecretsTest {
         Answer refused = server.sendAs("olga", "POST", set + "/commit", "{}");
 
         assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.body().path("conflicts").toString()).contains("/door[name=front]/code").doesNotContain(VALUES);
+        assertThat(refused.body().path("conflicts").toString())
+                .contains("/door[name=front]/code")
+                .doesNotContain(VALUES);
         ok("olga", "POST", other + "/commit", "{}");
         add(set, "replace", "/door[name=front]/code", "'(secret)'"); // as the portal takes mine
         ok("olga", "POST", set + "/commit", "{}");
@@ -421,10 +436,15 @@ class SecretsTest {
         Answer refused = server.sendWith(olga, "PATCH", FRONT, "{'code': 'barracuda'}", "If-Match", stale);
 
         assertThat(refused.status()).isEqualTo(412);
-        assertThat(refused.body().path("conflicts").toString()).contains("before").doesNotContain(VALUES);
-        assertThat(server.sendWith(olga, "PATCH", FRONT, "{'code': 'barracuda'}", "If-Match", tag(FRONT)).status())
+        assertThat(refused.body().path("conflicts").toString())
+                .contains("before")
+                .doesNotContain(VALUES);
+        assertThat(server.sendWith(olga, "PATCH", FRONT, "{'code': 'barracuda'}", "If-Match", tag(FRONT))
+                        .status())
                 .isEqualTo(200);
         ok("olga", "PUT", DATA + "[name=side]", "{'code': 'barracuda'}");
-        assertThat(tag(DATA + "[name=side]/code")).as("the same secret elsewhere").isNotEqualTo(tag(FRONT + "/code"));
+        assertThat(tag(DATA + "[name=side]/code"))
+                .as("the same secret elsewhere")
+                .isNotEqualTo(tag(FRONT + "/code"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.app.audit;
 
+import com.google.errorprone.annotations.MustBeClosed;
 import dev.trimtab.core.audit.AuditEvent;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -15,7 +16,9 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,6 +34,10 @@ final class AuditFiles implements AutoCloseable {
     private final AuditSettings settings;
     private final InstantSource clock;
     private final StringBuilder buffer = new StringBuilder();
+
+    /** Of the files that are no longer written, as far as that was needed. */
+    private final Map<Path, Long> refusalBytes = new HashMap<>();
+
     private AuditLine last;
     private FileChannel newest;
     private LocalDate day;
@@ -113,10 +120,27 @@ final class AuditFiles implements AutoCloseable {
         }
     }
 
-    /** Adds an event, which the next {@link #flush} writes. */
-    void add(Instant time, AuditEvent event) {
-        last = last.next(time, event);
+    /** Adds an event, which the next {@link #flush} writes, and gives its line. */
+    AuditLine add(Instant time, AuditEvent event, boolean recovered) {
+        last = last.next(time, event, recovered);
         buffer.append(last.text());
+        return last;
+    }
+
+    /** The number that the next event gets. */
+    long next() {
+        return last.number() + 1;
+    }
+
+    /** Waits until the disk has what was written. */
+    void force() throws IOException {
+        newest.force(false);
+    }
+
+    /** The lines of a file; to be closed. Does not fail at bytes that are no text. */
+    @MustBeClosed
+    static Stream<String> lines(Path file) throws IOException {
+        return Files.lines(file, StandardCharsets.ISO_8859_1);
     }
 
     void flush() throws IOException {
@@ -126,6 +150,7 @@ final class AuditFiles implements AutoCloseable {
         boolean isNextDay = day(clock.instant()).isAfter(day);
         if (newest.size() >= FILE_BYTES || (isNextDay && newest.size() > 0)) {
             FileChannel next = append(file(folder, written + 1));
+            force();
             newest.close();
             newest = next;
             deleteOld();
@@ -145,15 +170,36 @@ final class AuditFiles implements AutoCloseable {
         written = last.number();
     }
 
+    /** Refusals do not count against the limit, or whoever can be refused could push the other events out. */
     private void deleteOld() throws IOException {
         Instant oldest = clock.instant().minus(Duration.ofDays(settings.days()));
-        long bytes = FILE_BYTES; // the newest, which has just begun
-        for (Path file : newestFirst().stream().skip(1).toList()) {
-            bytes += Files.size(file);
+        List<Path> files = newestFirst().stream().skip(1).toList();
+        long all = FILE_BYTES; // the newest, which has just begun
+        for (Path file : files) {
+            all += Files.size(file);
+        }
+        long bytes = FILE_BYTES;
+        for (Path file : files) {
+            bytes += Files.size(file) - (all > settings.bytes() ? refusalBytes(file) : 0);
             if (bytes > settings.bytes()
                     || Files.getLastModifiedTime(file).toInstant().isBefore(oldest)) {
                 Files.delete(file);
+                refusalBytes.remove(file);
             }
+        }
+    }
+
+    private long refusalBytes(Path file) throws IOException {
+        Long known = refusalBytes.get(file);
+        if (known != null) {
+            return known;
+        }
+        try (Stream<String> lines = lines(file)) {
+            long bytes = lines.filter(AuditLine::isRefusal)
+                    .mapToLong(line -> line.length() + 1L)
+                    .sum();
+            refusalBytes.put(file, bytes);
+            return bytes;
         }
     }
 

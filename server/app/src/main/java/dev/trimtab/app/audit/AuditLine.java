@@ -23,8 +23,12 @@ record AuditLine(long number, String hash, String text) {
     /** Before the first line of all. */
     static final AuditLine NONE = new AuditLine(0, "", "");
 
-    /** The line after this one. */
-    AuditLine next(Instant time, AuditEvent event) {
+    /**
+     * The line after this one.
+     *
+     * @param recovered whether the event was made from its transaction afterwards
+     */
+    AuditLine next(Instant time, AuditEvent event, boolean recovered) {
         Principal who = event.principal();
         ObjectNode line = JSON.createObjectNode()
                 .put("number", number + 1)
@@ -41,10 +45,18 @@ record AuditLine(long number, String hash, String text) {
         if (event.transaction() > 0) {
             line.put("transaction", event.transaction());
         }
+        if (recovered) {
+            line.put("recovered", true);
+        }
         String text = line.put("previous", hash).toString();
         String hashed = text.substring(0, text.length() - 1);
         String hash = HexFormat.of().formatHex(Digests.sha256(hashed.getBytes(StandardCharsets.UTF_8)));
         return new AuditLine(number + 1, hash, hashed + ",\"hash\":\"" + hash + "\"}\n");
+    }
+
+    /** Whether a line tells of a request that was refused. Quotes in its texts are escaped, so none of them can look like this. */
+    static boolean isRefusal(String text) {
+        return text.contains("\"outcome\":\"denied\"") || text.contains("\"outcome\":\"failed\"");
     }
 
     /** The event in a line; empty for one that is just being written, or that a power cut has damaged. */

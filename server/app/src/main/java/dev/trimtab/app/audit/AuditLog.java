@@ -7,6 +7,10 @@ import dev.trimtab.core.audit.AuditQuery;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.transaction.History;
+import dev.trimtab.core.transaction.RecoveredEvent;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -16,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,20 +36,37 @@ import org.slf4j.LoggerFactory;
  * Writes events to disk, and finds them again. Thread-safe.
  *
  * <p>Whoever records an event only puts it into a queue, which is written ten times a second, without waiting for the disk. If too many
- * wait, the one who adds another writes them all.
+ * wait, the one who adds another writes them all. What a kill takes of the queue is made good from the transactions, see {@link #follow}; what an
+ * administrator does is no transaction, and is written at once.
  */
 public final class AuditLog implements Audit, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int WAITING_MAX = 50_000;
 
+    /** How long a transaction may be without an event: its caller may have got no outcome. */
+    private static final Duration COMPLETED_EVERY = Duration.ofMinutes(1);
+
+    private static final Duration SUMMARY_EVERY = Duration.ofMinutes(10);
+    private static final int RECOVERED_AT_ONCE = 1000;
+
+    private final java.nio.file.Path folder;
     private final AuditFiles files;
+    private final RefusalBudget refusals;
     private final Authorizer authorizer;
     private final InstantSource clock;
     private final Queue<Noted> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("trimtab-audit").factory());
+
+    private @Nullable ConfigStore store;
+
+    /** Null until it is read, and after a write has failed. */
+    private @Nullable Coverage coverage;
+
+    /** The newest transaction when the audit log was last completed. */
+    private long due;
 
     private record Noted(Instant time, AuditEvent event) {}
 
@@ -54,27 +77,73 @@ public final class AuditLog implements Audit, AutoCloseable {
      */
     public record Page(List<JsonNode> events, OptionalLong next) {}
 
-    private AuditLog(AuditFiles files, Authorizer authorizer, InstantSource clock) {
-        this.files = files;
+    private AuditLog(java.nio.file.Path folder, AuditSettings settings, Authorizer authorizer, InstantSource clock)
+            throws IOException {
+        this.folder = folder;
+        this.files = AuditFiles.open(folder, settings, clock);
+        this.refusals = new RefusalBudget(settings.refusalBytesADay());
         this.authorizer = authorizer;
         this.clock = clock;
     }
 
     /** Goes on with the record in a folder, which is made if there is none. */
-    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
     public static AuditLog open(
             java.nio.file.Path folder, AuditSettings settings, Authorizer authorizer, InstantSource clock)
             throws IOException {
-        var audit = new AuditLog(AuditFiles.open(folder, settings, clock), authorizer, clock);
-        audit.writer.scheduleWithFixedDelay(audit::write, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        var audit = new AuditLog(folder, settings, authorizer, clock);
+        audit.every(PAUSE, audit::write);
+        audit.every(SUMMARY_EVERY, audit::writeAll);
         return audit;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
+    private void every(Duration pause, Runnable work) {
+        writer.scheduleWithFixedDelay(work, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Adds an event for each transaction that has none, now and from now on. Called once, before anything is committed. */
+    public synchronized void follow(ConfigStore transactions) {
+        store = transactions;
+        due = transactions.lastIndex();
+        complete();
+        every(COMPLETED_EVERY, this::complete);
+    }
+
+    /** Adds an event for each transaction that was committed before the last call and has none. */
+    synchronized void complete() {
+        write();
+        ConfigStore transactions = Objects.requireNonNull(store);
+        try {
+            Coverage known =
+                    coverage != null ? coverage : Coverage.read(folder, files.newestFirst(), transactions.lastIndex());
+            coverage = known;
+            while (known.firstMissing() <= due) {
+                recover(transactions.read(known.firstMissing(), RECOVERED_AT_ONCE), known);
+            }
+            known.save(files);
+            due = transactions.lastIndex();
+        } catch (IOException | RuntimeException e) {
+            coverage = null;
+            log.atError().setCause(e).log("the audit record cannot be completed from the transactions");
+        }
+    }
+
+    private void recover(List<CommittedTransaction> transactions, Coverage known) throws IOException {
+        known.skipTo(transactions.getFirst().index()); // those before it are no longer kept
+        for (CommittedTransaction committed : transactions) {
+            if (committed.index() == known.firstMissing() && committed.index() <= due) {
+                AuditLine line = files.add(History.time(committed), RecoveredEvent.of(committed), true);
+                known.add(committed.index(), line.number());
+            }
+        }
+        files.flush();
     }
 
     /** Adds one event to the record of a server that does not run. */
     public static void append(java.nio.file.Path folder, AuditSettings settings, AuditEvent event) throws IOException {
         InstantSource clock = InstantSource.system();
         try (AuditFiles files = AuditFiles.open(folder, settings, clock)) {
-            files.add(clock.instant(), event);
+            files.add(clock.instant(), event, false);
             files.flush();
         }
     }
@@ -82,7 +151,8 @@ public final class AuditLog implements Audit, AutoCloseable {
     @Override
     public void record(AuditEvent event) {
         waiting.add(new Noted(clock.instant(), event));
-        if (count.incrementAndGet() > WAITING_MAX) {
+        boolean isUrgent = event.action() == AuditEvent.Action.ADMINISTER && event.outcome() == AuditEvent.Outcome.DONE;
+        if (count.incrementAndGet() > WAITING_MAX || isUrgent) {
             write();
         }
     }
@@ -92,12 +162,31 @@ public final class AuditLog implements Audit, AutoCloseable {
         try {
             for (Noted next = waiting.poll(); next != null; next = waiting.poll()) {
                 count.decrementAndGet();
-                files.add(next.time(), next.event());
+                add(next.time(), next.event());
             }
             files.flush();
         } catch (IOException | RuntimeException e) {
+            coverage = null;
             log.atError().setCause(e).log("events are missing in the audit record");
         }
+    }
+
+    private void add(Instant time, AuditEvent event) {
+        if (!RefusalBudget.isRefusal(event)) {
+            AuditLine line = files.add(time, event, false);
+            if (coverage != null) {
+                coverage.add(event.transaction(), line.number());
+            }
+        } else if (refusals.admits(time, event)) {
+            refusals.written(event, files.add(time, event, false));
+        }
+    }
+
+    /** Writes what waits, and tells of the refusals that were only counted. */
+    private synchronized void writeAll() {
+        write();
+        refusals.summary().ifPresent(summary -> files.add(clock.instant(), summary, false));
+        write();
     }
 
     /**
@@ -110,7 +199,7 @@ public final class AuditLog implements Audit, AutoCloseable {
             record(new AuditEvent(principal, AuditEvent.Action.READ, "audit record", AuditEvent.Outcome.DENIED));
             throw new Failure.Denied(principal.subject() + " may not read the audit record").asException();
         }
-        write();
+        writeAll();
         try {
             return new AuditSearch(query).page(files.newestFirst());
         } catch (IOException e) {
@@ -120,9 +209,13 @@ public final class AuditLog implements Audit, AutoCloseable {
 
     /** Writes what waits. */
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         writer.shutdown();
-        write();
-        files.close();
+        writeAll();
+        try (files) {
+            if (coverage != null) {
+                coverage.save(files);
+            }
+        }
     }
 }

@@ -43,7 +43,8 @@ public record Identities(Authenticator authenticator, Sessions sessions, People 
                         name -> accounts.find(name).isPresent(),
                         audit),
                 sessions,
-                new People(accounts, passwords, authorizer, clock), tokens.keyedHash());
+                new People(accounts, passwords, authorizer, clock),
+                tokens.keyedHash());
     }
 
     /** Rights, change sets and the audit record go by names, so nobody from elsewhere may have the name of an account here. */

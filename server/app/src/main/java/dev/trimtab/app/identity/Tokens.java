@@ -97,7 +97,8 @@ public final class Tokens {
         this.ended = ended;
         this.settings = settings;
         this.clock = clock;
-        this.keyedHash = Hashing.hmacSha256(Hashing.hmacSha256(key).hashUnencodedChars("keyed hash").asBytes());
+        this.keyedHash = Hashing.hmacSha256(
+                Hashing.hmacSha256(key).hashUnencodedChars("keyed hash").asBytes());
         try {
             this.signer = new MACSigner(key);
             this.verifier = new MACVerifier(key);

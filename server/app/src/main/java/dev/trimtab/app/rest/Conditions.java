@@ -95,7 +95,8 @@ final class Conditions {
                 return Optional.empty();
             }
             var place = new Failure.FailedPrecondition.Place(request.target(), at.path());
-            return Optional.of(new Failure.FailedPrecondition(at.path() + " has changed since it was read", List.of(place)));
+            return Optional.of(
+                    new Failure.FailedPrecondition(at.path() + " has changed since it was read", List.of(place)));
         }));
     }
 
@@ -124,11 +125,13 @@ final class Conditions {
         return fingerprint.isPresent() && tags.contains(fingerprint.getAsLong());
     }
 
-    private RuntimeException refusal(Principal principal, ModelRequest request, TagList match, FailureException thrown) {
+    private RuntimeException refusal(
+            Principal principal, ModelRequest request, TagList match, FailureException thrown) {
         if (match.isAny() && thrown.failure() instanceof Failure.NotFound missing) {
             return TagList.failed(missing.message());
         }
-        return thrown.failure() instanceof Failure.FailedPrecondition failed && !failed.conflicts().isEmpty()
+        return thrown.failure() instanceof Failure.FailedPrecondition failed
+                        && !failed.conflicts().isEmpty()
                 ? overtaken(principal, request, match.objects(), failed)
                 : thrown;
     }
@@ -140,7 +143,8 @@ final class Conditions {
         Instance place = PathResolver.resolve(present.model(), request.path());
         ArrayNode conflicts = Problem.places(failure.conflicts());
         var conflict = (ObjectNode) conflicts.get(0);
-        past.seen(present, place, before -> isAmong(fingerprints.of(before, place), seen)).ifPresent(before -> put("before", before, place, conflict));
+        past.seen(present, place, before -> isAmong(fingerprints.of(before, place), seen))
+                .ifPresent(before -> put("before", before, place, conflict));
         put("now", present, place, conflict);
         Problem problem = Problems.of(failure).as(412, "precondition-failed").with("conflicts", conflicts);
         tag(present, place.path()).ifPresent(tag -> problem.with("etag", tag));

@@ -39,7 +39,12 @@ sealed interface EntityTag {
      * @param seen the target with what the answer shows of it
      */
     static String of(
-            VisibleTarget target, Instance place, Fingerprints fingerprints, VisibleTarget seen, Match match, JsonWriter.Options options) {
+            VisibleTarget target,
+            Instance place,
+            Fingerprints fingerprints,
+            VisibleTarget seen,
+            Match match,
+            JsonWriter.Options options) {
         if (isObject(place)) {
             OptionalLong configured = fingerprints.of(target, place);
             OptionalLong shown = configured.isEmpty() ? configured : seen.fingerprint(match, options);

@@ -19,22 +19,28 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 record Fingerprints(HashFunction keyed) {
     /** Empty for an object that is too large. */
     OptionalLong of(VisibleTarget target, Instance at) {
-        NormalizedNode node = at.schema().hasSecrets() ? target.view().read(at.id(), Content.CONFIG).orElse(null) : null;
+        NormalizedNode node = at.schema().hasSecrets()
+                ? target.view().read(at.id(), Content.CONFIG).orElse(null)
+                : null;
         return withSecrets(target.configured(at), target, at, node);
     }
 
     /** The same for what another tree of the target has there. */
-    OptionalLong of(VisibleTarget target, Instance at, @Nullable NormalizedNode node, @Nullable NormalizedNode annotations) {
+    OptionalLong of(
+            VisibleTarget target, Instance at, @Nullable NormalizedNode node, @Nullable NormalizedNode annotations) {
         return withSecrets(Fingerprint.configured(at, node, annotations, target.visibility()), target, at, node);
     }
 
-    private OptionalLong withSecrets(OptionalLong visible, VisibleTarget target, Instance at, @Nullable NormalizedNode node) {
+    private OptionalLong withSecrets(
+            OptionalLong visible, VisibleTarget target, Instance at, @Nullable NormalizedNode node) {
         Map<String, Long> secrets = visible.isEmpty() ? Map.of() : SecretLeaves.masked(at, node, target.visibility());
         if (secrets.isEmpty()) {
             return visible;
         }
-        Hasher hash = keyed.newHasher().putUnencodedChars(target.view().snapshot().target().value());
-        secrets.forEach((path, value) -> hash.putInt(path.length()).putUnencodedChars(path).putLong(value));
+        Hasher hash = keyed.newHasher()
+                .putUnencodedChars(target.view().snapshot().target().value());
+        secrets.forEach((path, value) ->
+                hash.putInt(path.length()).putUnencodedChars(path).putLong(value));
         return OptionalLong.of(visible.getAsLong() + hash.hash().asLong());
     }
 }

@@ -48,17 +48,22 @@ final class ModelReads {
         Optional<Match> match = pages.page(ctx, query, request, match(request, options), options);
         VisibleTarget visible = fields(query, request);
 
-        String tag = match.map(found -> EntityTag.of(request.visible(), found.instance(), fingerprints, visible, found, options))
+        String tag = match.map(found ->
+                        EntityTag.of(request.visible(), found.instance(), fingerprints, visible, found, options))
                 .orElseGet(() -> EntityTag.ofTarget(visible, options));
         ctx.header("Vary", "Accept, Accept-Encoding, Authorization, Cookie, Origin")
                 .header("Cache-Control", "private, no-cache");
         boolean isKnown = false;
         if (!Configurations.isDraft(query)) {
-            if (TagList.of(ctx, TagList.IF_MATCH).filter(tags -> !tags.matches(tag)).isPresent()) {
+            if (TagList.of(ctx, TagList.IF_MATCH)
+                    .filter(tags -> !tags.matches(tag))
+                    .isPresent()) {
                 throw TagList.failed(request.path() + " has no tag that If-Match names");
             }
             ctx.header("ETag", tag);
-            isKnown = TagList.of(ctx, TagList.IF_NONE_MATCH).filter(tags -> tags.matches(tag)).isPresent();
+            isKnown = TagList.of(ctx, TagList.IF_NONE_MATCH)
+                    .filter(tags -> tags.matches(tag))
+                    .isPresent();
         }
         if (isKnown) {
             ctx.status(304);

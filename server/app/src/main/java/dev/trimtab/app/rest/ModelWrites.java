@@ -145,9 +145,10 @@ final class ModelWrites {
         }
         if (change != null && !options.dryRun()) {
             Path tagged = isNew ? path : request.path();
-            conditions.tag(principal, request.target(), change, tagged)
-.filter(tag -> !tag.equals(ctx.header(TagList.IF_NONE_MATCH))) // Javalin would answer with 304
-.ifPresent(tag -> ctx.header("ETag", tag));
+            conditions
+                    .tag(principal, request.target(), change, tagged)
+                    .filter(tag -> !tag.equals(ctx.header(TagList.IF_NONE_MATCH))) // Javalin would answer with 304
+                    .ifPresent(tag -> ctx.header("ETag", tag));
         }
         changes.answer(ctx, result, options, isNew && !options.dryRun() ? 201 : 200);
     }

@@ -32,7 +32,8 @@ record TagList(boolean isAny, List<String> tags) {
         if (ctx.header(header) == null) {
             return Optional.empty();
         }
-        String text = String.join(",", Collections.list(ctx.req().getHeaders(header))).strip();
+        String text =
+                String.join(",", Collections.list(ctx.req().getHeaders(header))).strip();
         if (text.equals("*")) {
             return Optional.of(new TagList(true, List.of()));
         }
@@ -62,7 +63,8 @@ record TagList(boolean isAny, List<String> tags) {
             return;
         }
         refuseTags(ctx);
-        if (of(ctx, IF_NONE_MATCH).filter(TagList::isAny).isPresent() && !ctx.method().equals(HandlerType.POST)) {
+        if (of(ctx, IF_NONE_MATCH).filter(TagList::isAny).isPresent()
+                && !ctx.method().equals(HandlerType.POST)) {
             throw failed("If-None-Match is *, and the request is for something that exists");
         }
     }
@@ -84,13 +86,15 @@ record TagList(boolean isAny, List<String> tags) {
 
     /** What the tags of objects say was configured. */
     List<Long> objects() {
-        return ours().flatMap(tag -> tag instanceof EntityTag.OfObject(long configured) ? Stream.of(configured) : Stream.empty())
+        return ours().flatMap(tag ->
+                        tag instanceof EntityTag.OfObject(long configured) ? Stream.of(configured) : Stream.empty())
                 .toList();
     }
 
     /** The revisions that the other tags name. */
     List<Revision> revisions() {
-        return ours().flatMap(tag -> tag instanceof EntityTag.OfTarget(Revision revision) ? Stream.of(revision) : Stream.empty())
+        return ours().flatMap(tag ->
+                        tag instanceof EntityTag.OfTarget(Revision revision) ? Stream.of(revision) : Stream.empty())
                 .toList();
     }
 

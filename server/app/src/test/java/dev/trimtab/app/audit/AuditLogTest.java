@@ -7,9 +7,16 @@ import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Action;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.audit.AuditQuery;
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,11 +24,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How much of the record is kept, and how long. */
 class AuditLogTest {
@@ -118,6 +130,108 @@ class AuditLogTest {
             assertThat(newest(audit, 10))
                     .extracting(event -> event.path("number").asInt())
                     .containsExactly(2, 1);
+        }
+    }
+
+    private static AuditEvent refusal(String address, List<String> what) {
+        var nobody = new Principal("", Set.of(), "", new Origin("rest", address));
+        return new AuditEvent(nobody, Action.SIGN_IN, what, what.size(), Outcome.DENIED, 0);
+    }
+
+    @Test
+    void refusalsPushNothingOutAndThoseBeyondTheirRoomAreCounted() throws IOException {
+        List<String> largest = Collections.nCopies(AuditEvent.WHAT_MAX, "x".repeat(AuditEvent.CHARACTERS_MAX));
+        try (AuditLog audit = open(10, 17 * MIB)) { // room for 1 MiB beside the newest file
+            record(audit, "first");
+            for (int day = 0; day < 4; day++) {
+                for (int i = 0; i < 1000; i++) { // 20 MB
+                    audit.record(refusal("192.0.2." + i % 3, largest));
+                }
+                audit.record(refusal("198.51.100.7", List.of("another")));
+                newest(audit, 1);
+                now.updateAndGet(time -> time.plus(Duration.ofDays(1)));
+            }
+
+            List<JsonNode> events = newest(audit, 1000);
+            assertThat(events.getLast().at("/what/0").asText()).isEqualTo("first");
+            assertThat(events)
+                    .filteredOn(event -> event.at("/what/0").asText().equals("another"))
+                    .hasSize(4);
+            assertThat(events.getFirst().at("/what/0").asText())
+                    .endsWith("more refusals of an unknown user at 192.0.2.0");
+            int told = events.stream()
+                    .mapToInt(event -> event.path("edge").asText().equals("server")
+                            ? event.path("count").asInt()
+                            : 1)
+                    .sum();
+            assertThat(told).isEqualTo(1 + 4 * 1001);
+            assertThat(events).hasSizeLessThan(200);
+        }
+    }
+
+    private static void commit(ConfigStore store, int transactions) {
+        var target = new TargetId("acme");
+        byte[] payload = """
+                {"v":1,"time":"2026-01-01T00:00:00Z","principal":"olga","targets":{"acme":{"model":"m","version":"1.0.0",
+                 "edits":[{"put":"/door/code","value":"swordfish"}]}}}""".getBytes(StandardCharsets.UTF_8);
+        for (int i = 0; i < transactions; i++) {
+            long last = store.lastIndex();
+            Base base = last == 0 ? Base.NONE : new Base(new Revision(last), new UUID(0, last));
+            store.commit(
+                    List.of(new Proposal(new UUID(0, last + 1), Map.of(target, base), Map.of(), payload, List.of())));
+        }
+    }
+
+    private static void recordTransactions(AuditLog audit, long... transactions) {
+        for (long transaction : transactions) {
+            audit.record(new AuditEvent(OLGA, Action.CHANGE, List.of("update"), 1, Outcome.DONE, transaction));
+        }
+    }
+
+    /** The transactions of all events, the oldest first; a recovered one has a star. */
+    private static String transactions(AuditLog audit) {
+        return newest(audit, 100).reversed().stream()
+                .map(event ->
+                        event.path("transaction") + (event.path("recovered").asBoolean() ? "*" : ""))
+                .collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void transactionsWhoseEventsWereLostGetOneAtTheNextStart(boolean hasMark) throws IOException {
+        ConfigStore store = ConfigStore.inMemory();
+        try (AuditLog audit = open(2, 40 * MIB)) {
+            if (hasMark) {
+                audit.follow(store);
+            }
+            commit(store, 6);
+            recordTransactions(audit, 2, 1, 5, 4);
+        }
+
+        for (int start = 0; start < 2; start++) {
+            try (AuditLog audit = open(2, 40 * MIB)) {
+                audit.follow(store);
+                assertThat(transactions(audit)).isEqualTo("2 1 5 4 3* 6*");
+                assertThat(newest(audit, 1).getFirst().toString())
+                        .contains("\"user\":\"olga\"", "replace acme /door/code", "2026-01-01T00:00:00Z")
+                        .doesNotContain("swordfish");
+            }
+        }
+    }
+
+    @Test
+    void transactionWhoseCallerGotNoOutcomeGetsAnEventWhileTheServerRuns() throws IOException {
+        ConfigStore store = ConfigStore.inMemory();
+        commit(store, 2); // as from a backup
+        try (AuditLog audit = open(2, 40 * MIB)) {
+            audit.follow(store);
+            commit(store, 2);
+            audit.complete();
+            recordTransactions(audit, 4);
+
+            audit.complete();
+
+            assertThat(transactions(audit)).isEqualTo("4 3*");
         }
     }
 }

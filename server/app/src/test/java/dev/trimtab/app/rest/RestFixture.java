@@ -178,7 +178,7 @@ final class RestFixture implements AutoCloseable {
 
     private static AuditLog audit(java.nio.file.Path folder, Authorizer authorizer, Clock clock) {
         try {
-            return AuditLog.open(folder.resolve("audit"), new AuditSettings(1, 1 << 20), authorizer, clock);
+            return AuditLog.open(folder.resolve("audit"), new AuditSettings(1, 32 << 20), authorizer, clock);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

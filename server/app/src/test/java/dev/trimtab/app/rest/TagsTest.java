@@ -154,16 +154,22 @@ final class TagsTest {
         String revision = rest.get(SITES).header("etag");
         String tag = rest.patch(BERLIN, "{'description': 'Cold'}").header("etag");
 
-        for (String wrong : List.of(stale + ", " + revision + ", \"a,b\"", "W/" + tag, "\"other\"", revision + ",\"0\"")) {
-            assertThat(rest.patch(BERLIN, "{'description': 'Wet'}", "If-Match", wrong).status()).as(wrong).isEqualTo(412);
+        for (String wrong :
+                List.of(stale + ", " + revision + ", \"a,b\"", "W/" + tag, "\"other\"", revision + ",\"0\"")) {
+            assertThat(rest.patch(BERLIN, "{'description': 'Wet'}", "If-Match", wrong)
+                            .status())
+                    .as(wrong)
+                    .isEqualTo(412);
             assertThat(rest.get(BERLIN, "If-Match", wrong).status()).as(wrong).isEqualTo(412);
         }
         assertThat(rest.get(BERLIN, "If-Match", stale + ", " + tag).status()).isEqualTo(200);
-        assertThat(rest.patch(BERLIN, "{'description': 'Dry'}", "If-Match", revision + ", " + stale, "If-Match", tag).status())
+        assertThat(rest.patch(BERLIN, "{'description': 'Dry'}", "If-Match", revision + ", " + stale, "If-Match", tag)
+                        .status())
                 .isEqualTo(200);
         String mixed = stale + " , " + rest.get(SITES).header("etag");
         for (int i = 0; i < 2; i++) {
-            assertThat(rest.patch(BERLIN, "{'description': 'Icy'}", "If-Match", mixed, "Idempotency-Key", "k").status())
+            assertThat(rest.patch(BERLIN, "{'description': 'Icy'}", "If-Match", mixed, "Idempotency-Key", "k")
+                            .status())
                     .isEqualTo(200);
         }
     }
@@ -174,17 +180,23 @@ final class TagsTest {
         String admin = RestFixture.basic("admin");
 
         for (String method : List.of("PUT", "POST", "PATCH", "DELETE")) {
-            for (String tags : List.of("*", tag, "\"other\", W/" + tag, rest.get(SITES).header("etag"))) {
-                assertThat(rest.sendAs(admin, method, BERLIN, "{\"description\": \"x\"}", "If-None-Match", tags).status())
+            for (String tags :
+                    List.of("*", tag, "\"other\", W/" + tag, rest.get(SITES).header("etag"))) {
+                assertThat(rest.sendAs(admin, method, BERLIN, "{\"description\": \"x\"}", "If-None-Match", tags)
+                                .status())
                         .as("%s %s", method, tags)
                         .isEqualTo(412);
             }
         }
         assertThat(rest.get(BERLIN).header("etag")).isEqualTo(tag);
-        assertThat(rest.patch(ROME, "{'description': 'Warm'}", "If-None-Match", tag).status()).isEqualTo(200);
-        assertThat(rest.patch(SITES + "/oslo?create=true", "{'description': 'New'}", "If-None-Match", "*").status())
+        assertThat(rest.patch(ROME, "{'description': 'Warm'}", "If-None-Match", tag)
+                        .status())
                 .isEqualTo(200);
-        assertThat(rest.sendAs(admin, "POST", SITES, "{\"site-id\": \"bern\"}", "If-None-Match", "*").status())
+        assertThat(rest.patch(SITES + "/oslo?create=true", "{'description': 'New'}", "If-None-Match", "*")
+                        .status())
+                .isEqualTo(200);
+        assertThat(rest.sendAs(admin, "POST", SITES, "{\"site-id\": \"bern\"}", "If-None-Match", "*")
+                        .status())
                 .isEqualTo(201);
     }
 
@@ -193,8 +205,12 @@ final class TagsTest {
         String admin = RestFixture.basic("admin");
         String reader = "/api/v1/users/reader";
 
-        assertThat(rest.sendAs(admin, "DELETE", reader, "", "If-None-Match", "*").status()).isEqualTo(412);
-        assertThat(rest.sendAs(admin, "DELETE", reader, "", "If-Match", "\"1\"").status()).isEqualTo(412);
-        assertThat(rest.sendAs(admin, "DELETE", reader, "", "If-Match", "*").status()).isEqualTo(204);
+        assertThat(rest.sendAs(admin, "DELETE", reader, "", "If-None-Match", "*")
+                        .status())
+                .isEqualTo(412);
+        assertThat(rest.sendAs(admin, "DELETE", reader, "", "If-Match", "\"1\"").status())
+                .isEqualTo(412);
+        assertThat(rest.sendAs(admin, "DELETE", reader, "", "If-Match", "*").status())
+                .isEqualTo(204);
     }
 }

@@ -235,7 +235,8 @@ public final class ChangeSets {
                         .map(ChangeSet.Change::operation)
                         .noneMatch(other -> other.target().equals(operation.target())
                                 && Placed.leads(other.path(), placed.at().path()));
-        Path within = placed.within(present, rest.changes().size() < set.changes().size() ? set.changes() : List.of());
+        Path within =
+                placed.within(present, rest.changes().size() < set.changes().size() ? set.changes() : List.of());
         return removesNothing ? rest : rest.with(placed.canonical(), before, within, placed.secrets(present));
     }
 
@@ -268,7 +269,8 @@ public final class ChangeSets {
             Operation operation = change.operation();
             return find(owner, set.id(), operation.target())
                     .filter(target -> target.model().root().hasSecrets())
-                    .map(target -> change.shown(Placed.of(target.model(), operation, Optional.of(target))
+                    .map(target -> change.shown(
+                            Placed.of(target.model(), operation, Optional.of(target))
                                     .masked(),
                             change.before()))
                     .orElse(change);

@@ -101,8 +101,11 @@ record Placed(
 
     /** Fingerprints of the secrets that are masked in what is {@link #standing} there. */
     Map<String, Long> secrets(Optional<VisibleTarget> present) {
-        return present.filter(target -> at.schema().hasSecrets() && target.model().equals(model))
-                .<Map<String, Long>>flatMap(target -> target.view().snapshot().read(at.id())
+        return present.filter(
+                        target -> at.schema().hasSecrets() && target.model().equals(model))
+                .<Map<String, Long>>flatMap(target -> target.view()
+                        .snapshot()
+                        .read(at.id())
                         .flatMap(this::reached)
                         .map(node -> SecretLeaves.masked(at, node, target.visibility())))
                 .orElse(Map.of());
@@ -132,7 +135,8 @@ record Placed(
     private boolean isObjectIn(Optional<VisibleTarget> present, Path path) {
         Instance place = PathResolver.logged(model, path);
         return (place.isEntry() || place.schema().presence())
-                && present.filter(target -> target.model().equals(model) && target.visibility().visible(path))
+                && present.filter(target -> target.model().equals(model)
+                                && target.visibility().visible(path))
                         .flatMap(target -> target.view().snapshot().read(place.id()))
                         .isPresent();
     }

@@ -74,7 +74,8 @@ final class Reviews {
     Drafts.Draft seen(Principal owner, Drafts.Draft draft) {
         return draft.as(set -> {
             Map<TargetId, Optional<VisibleTarget>> present = present(owner, set);
-            return set.with(change -> change.shown(change.operation(),
+            return set.with(change -> change.shown(
+                    change.operation(),
                     seen(
                             change,
                             Objects.requireNonNull(
@@ -198,19 +199,28 @@ final class Reviews {
         if (within.isRoot() || isReplaced(target, within, later)) {
             return Optional.empty();
         }
-        return present.filter(seen -> seen.model().equals(placed.model()) && seen.visibility().visible(within))
-                .filter(seen -> seen.view().snapshot().read(PathResolver.logged(seen.model(), within).id()).isEmpty())
+        return present.filter(seen ->
+                        seen.model().equals(placed.model()) && seen.visibility().visible(within))
+                .filter(seen -> seen.view()
+                        .snapshot()
+                        .read(PathResolver.logged(seen.model(), within).id())
+                        .isEmpty())
                 .flatMap(seen -> after(seen, within, preview))
                 .map(mine -> new Conflict(target, within, "{}", null, mine));
     }
 
     private static boolean isReplaced(TargetId target, Path path, List<Placed> later) {
-        return later.stream().anyMatch(one -> one.operation().target().equals(target) && one.isWhole() && one.decides(path));
+        return later.stream()
+                .anyMatch(one -> one.operation().target().equals(target) && one.isWhole() && one.decides(path));
     }
 
     /** The secrets that others have changed, although they look the same. The change set's own value is not compared with theirs. */
     private static Stream<Conflict> changedSecrets(
-            Placed placed, Map<String, Long> before, Optional<VisibleTarget> present, List<Placed> later, Preview preview) {
+            Placed placed,
+            Map<String, Long> before,
+            Optional<VisibleTarget> present,
+            List<Placed> later,
+            Preview preview) {
         if (before.isEmpty() || present.isEmpty()) {
             return Stream.empty();
         }
@@ -222,7 +232,8 @@ final class Reviews {
                 .filter(path -> !isDecided(target, path, later))
                 .map(path -> {
                     String mask = text(seen, path).orElse(null);
-                    return new Conflict(target, path, mask, mask, after(seen, path, preview).orElse(null));
+                    return new Conflict(
+                            target, path, mask, mask, after(seen, path, preview).orElse(null));
                 });
     }
 

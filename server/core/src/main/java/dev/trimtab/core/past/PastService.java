@@ -126,7 +126,9 @@ public final class PastService {
         for (int looked = 0; looked < SEEN_MAX && log.hasNext(); looked++) {
             Transaction transaction = log.next();
             TargetChange change = change(transaction, now.target());
-            if (transaction.index() < added || change.migrated().isPresent() || !change.model().equals(now.model().id())) {
+            if (transaction.index() < added
+                    || change.migrated().isPresent()
+                    || !change.model().equals(now.model().id())) {
                 break;
             }
             configuration = configuration.before(change, models);
@@ -157,7 +159,9 @@ public final class PastService {
         VisibleTarget newer = read(principal, target, forwards ? to : from);
         VisibleTarget older = ownBefore(newer, forwards ? from : to);
         // What is hidden at either end is hidden in the difference.
-        return forwards ? Difference.of(older, new VisibleTarget(newer.view(), older.visibility())) : Difference.of(newer, older);
+        return forwards
+                ? Difference.of(older, new VisibleTarget(newer.view(), older.visibility()))
+                : Difference.of(newer, older);
     }
 
     /**

@@ -75,7 +75,11 @@ final class DenyCheck {
                 for (String deny : permission.values("deny")) {
                     newFault(deny, permission, role, old)
                             .map(reason -> new Violation(
-                                    permission.entry().child("deny"), "deny", deny, "'" + deny + "' " + reason, "deny-without-effect"))
+                                    permission.entry().child("deny"),
+                                    "deny",
+                                    deny,
+                                    "'" + deny + "' " + reason,
+                                    "deny-without-effect"))
                             .ifPresent(violations::add);
                 }
             }
@@ -86,7 +90,8 @@ final class DenyCheck {
     private Optional<String> newFault(
             String deny, RolePermission permission, List<RolePermission> role, List<RolePermission> old) {
         Optional<RolePermission> stored = old.stream()
-                .filter(one -> one.entry().equals(permission.entry()) && one.values("deny").contains(deny))
+                .filter(one -> one.entry().equals(permission.entry())
+                        && one.values("deny").contains(deny))
                 .findFirst();
         Path path = RolePermission.path(deny).orElse(null);
         if (path == null) {
@@ -112,9 +117,11 @@ final class DenyCheck {
     private static Optional<String> allowedElsewhere(Path path, RolePermission permission, List<RolePermission> role) {
         List<String> actions = permission.values("action");
         boolean isAllowed = !actions.isEmpty()
-                && actions.stream().allMatch(action -> role.stream().anyMatch(other -> other.allows(action, path, permission)));
+                && actions.stream()
+                        .allMatch(action -> role.stream().anyMatch(other -> other.allows(action, path, permission)));
         return isAllowed
-                ? Optional.of("has no effect: another permission of the role allows the same there, and permissions add up")
+                ? Optional.of(
+                        "has no effect: another permission of the role allows the same there, and permissions add up")
                 : Optional.empty();
     }
 
@@ -139,11 +146,13 @@ final class DenyCheck {
         String own = system.model().id().name();
         var catalog = new TargetCatalog(system);
         Set<String> names = new HashSet<>();
-        boolean isOpen = permission.isForAllTargets() || !permission.values("label").isEmpty();
+        boolean isOpen =
+                permission.isForAllTargets() || !permission.values("label").isEmpty();
         for (String target : permission.values("target")) {
             Optional<String> model = target.equals(TargetId.SYSTEM.value())
                     ? Optional.of(own)
-                    : catalog.find(new TargetId(target), root).map(settings -> settings.model().name());
+                    : catalog.find(new TargetId(target), root)
+                            .map(settings -> settings.model().name());
             model.ifPresent(names::add);
             isOpen |= model.isEmpty();
         }
@@ -159,7 +168,8 @@ final class DenyCheck {
         PathElement first = path.getFirst();
         return node.children().stream()
                 .filter(child -> child.name().equals(first.name()))
-                .filter(child -> first.keys().entrySet().stream().allMatch(key -> hasKey(child, key.getKey(), key.getValue())))
+                .filter(child ->
+                        first.keys().entrySet().stream().allMatch(key -> hasKey(child, key.getKey(), key.getValue())))
                 .flatMap(child -> matches(child, path.subList(1, path.size())));
     }
 

@@ -68,7 +68,8 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
                 .filter(secret -> isGuess(secret, present, visibility))
                 .forEach(secret -> secrets.put(secret.instance().path(), masked(secret)));
         if (secrets.isEmpty()
-                && operations.stream().allMatch(operation -> reader.allows(RulePath.of(model.root(), operation.path())))) {
+                && operations.stream()
+                        .allMatch(operation -> reader.allows(RulePath.of(model.root(), operation.path())))) {
             return Optional.empty();
         }
         List<Edit> edits = together(seen == null ? List.of() : seen.edits(), secrets);
@@ -85,7 +86,9 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
         }
         try {
             Instance at = PathResolver.resolve(model, operation.path());
-            NormalizedNode node = at.schema().hasSecrets() ? ValueReader.readAnnotated(model, at, value).node() : null;
+            NormalizedNode node = at.schema().hasSecrets()
+                    ? ValueReader.readAnnotated(model, at, value).node()
+                    : null;
             return node == null ? List.of() : SecretLeaves.in(at, node);
         } catch (FailureException _) {
             return List.of(); // the preview has refused the operation
@@ -113,7 +116,8 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
         edits.removeIf(edit -> edit instanceof Edit.Put && secrets.containsKey(edit.path()));
         Set<Path> edited = edits.stream().map(Edit::path).collect(Collectors.toSet());
         secrets.values().stream()
-                .filter(secret -> Stream.iterate(secret.path(), path -> !path.isRoot(), Path::parent).noneMatch(edited::contains))
+                .filter(secret -> Stream.iterate(secret.path(), path -> !path.isRoot(), Path::parent)
+                        .noneMatch(edited::contains))
                 .forEach(edits::add);
         return edits;
     }

@@ -64,7 +64,8 @@ public final class EarlierTargets {
     private synchronized long addedBy(String name) {
         long last = store.lastIndex();
         if (last - read > READ_ALL_MAX) {
-            for (var log = Backwards.of(store, TargetId.SYSTEM, last + 1); log.hasNext() && log.peek().index() > read; ) {
+            for (var log = Backwards.of(store, TargetId.SYSTEM, last + 1);
+                    log.hasNext() && log.peek().index() > read; ) {
                 note(log.next());
             }
             read = last;
@@ -81,7 +82,8 @@ public final class EarlierTargets {
     }
 
     private void note(Transaction transaction) {
-        for (Edit edit : Objects.requireNonNull(transaction.targets().get(TargetId.SYSTEM)).edits()) {
+        for (Edit edit : Objects.requireNonNull(transaction.targets().get(TargetId.SYSTEM))
+                .edits()) {
             if (edit instanceof Edit.Put(Path path, String json, var before)) {
                 Set<String> known = names(path, before);
                 names(path, json).stream()
@@ -103,7 +105,8 @@ public final class EarlierTargets {
         Instance at = PathResolver.logged(system, path);
         var steps = PathResolver.resolve(system, TargetCatalog.TARGETS).id().getPathArguments();
         return NormalizedNodes.findNode(
-                        TreeEdits.decode(system, at, json), steps.subList(at.id().getPathArguments().size(), steps.size()))
+                        TreeEdits.decode(system, at, json),
+                        steps.subList(at.id().getPathArguments().size(), steps.size()))
                 .stream()
                 .flatMap(list -> ((MapNode) list).body().stream())
                 .flatMap(target -> target.name().values().stream())
@@ -113,8 +116,10 @@ public final class EarlierTargets {
 
     /** The name of the target in whose entry a path of {@code system} is. */
     private static Optional<String> entryOf(Path path) {
-        return path.elements().size() >= LIST.size() && TargetCatalog.TARGETS.parent().contains(path)
-                ? Optional.ofNullable(path.elements().get(LIST.size() - 1).keys().get("name"))
+        return path.elements().size() >= LIST.size()
+                        && TargetCatalog.TARGETS.parent().contains(path)
+                ? Optional.ofNullable(
+                        path.elements().get(LIST.size() - 1).keys().get("name"))
                 : Optional.empty();
     }
 
@@ -128,7 +133,8 @@ public final class EarlierTargets {
         return without(
                 reader,
                 name -> addedBy(name) > past.transaction()
-                        && past.read(PathResolver.resolve(system, TargetCatalog.entry(new TargetId(name))).id())
+                        && past.read(PathResolver.resolve(system, TargetCatalog.entry(new TargetId(name)))
+                                        .id())
                                 .isPresent());
     }
 

@@ -30,7 +30,8 @@ record RolePermission(Path entry, Map<String, List<String>> leaves) {
         roles.find(keys, root).orElse(Map.of()).forEach((path, values) -> {
             List<PathElement> elements = path.elements();
             if (elements.size() == 2 && elements.getFirst().name().equals("permission")) {
-                all.computeIfAbsent(elements.getFirst(), _ -> new HashMap<>()).put(elements.getLast().name(), values);
+                all.computeIfAbsent(elements.getFirst(), _ -> new HashMap<>())
+                        .put(elements.getLast().name(), values);
             }
         });
         Path role = ROLES.parent().child(new PathElement("role", keys));

@@ -244,8 +244,7 @@ public final class TransactionService implements AutoCloseable {
             try {
                 Preview preview = committer.previews().of(allowed, mistakes, answers);
                 return preview.seen(
-                        dryRuns.of(allowed, preview.changes()),
-                        mistaken -> failures.of(command.principal(), mistaken));
+                        dryRuns.of(allowed, preview.changes()), mistaken -> failures.of(command.principal(), mistaken));
             } catch (UnansweredException e) {
                 answers = answers.with(e.questions());
             }
@@ -309,14 +308,17 @@ public final class TransactionService implements AutoCloseable {
         Principal principal = request.principal();
         long index = request.index();
         Transaction transaction = History.find(index, store);
-        Predicate<TargetId> isGone = target ->
-                !EarlierTargets.areShownTo(principal, authorizer) && earlierTargets.addedBy(target) > index;
-        if (transaction.targets().keySet().stream().noneMatch(target -> maySee(principal, target) && !isGone.test(target))) {
+        Predicate<TargetId> isGone =
+                target -> !EarlierTargets.areShownTo(principal, authorizer) && earlierTargets.addedBy(target) > index;
+        if (transaction.targets().keySet().stream()
+                .noneMatch(target -> maySee(principal, target) && !isGone.test(target))) {
             throw History.notFound(index).asException();
         }
         Rollback rollback = Rollback.of(transaction, targets);
         Command command = rollback.command(request);
-        if (transaction.targets().keySet().stream().anyMatch(isGone) || !mayDoAll(command, Action.ROLLBACK) || !mayDoAll(command, Action.WRITE)) {
+        if (transaction.targets().keySet().stream().anyMatch(isGone)
+                || !mayDoAll(command, Action.ROLLBACK)
+                || !mayDoAll(command, Action.WRITE)) {
             // Without the places: the history does not show all of them to everybody.
             var denied = new Failure.Denied(
                     principal.subject() + " may not undo transaction " + index + ", or not all of what it changed");

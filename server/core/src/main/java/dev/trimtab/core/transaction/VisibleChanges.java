@@ -27,7 +27,9 @@ record VisibleChanges(Models models, Authorizer authorizer) {
         List<Edit> seen = models.find(change.model())
                 .map(served -> served.model())
                 .map(model -> VisibleEdits.of(
-                        model, change.edits(), less.apply(authorizer.visibility(decision, reader, target, model.root()))))
+                        model,
+                        change.edits(),
+                        less.apply(authorizer.visibility(decision, reader, target, model.root()))))
                 .orElseGet(() -> ofUnknownModel(change.edits(), reader, target, decision));
         return new TargetChange(
                 change.model(), change.revision(), seen, change.migrated().map(one -> one.seenBy(decision)));

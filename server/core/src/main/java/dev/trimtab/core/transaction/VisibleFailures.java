@@ -59,14 +59,19 @@ record VisibleFailures(Authorizer authorizer) {
         Predicate<Violation> isHidden = violation -> reader.access(violation.path()) == Access.NONE
                 && (writer.access(violation.path()) == Access.NONE
                         || BETWEEN_PLACES.contains(String.valueOf(violation.appTag())));
-        List<Path> hidden = violations.stream().filter(isHidden).map(Violation::path).distinct().toList();
+        List<Path> hidden = violations.stream()
+                .filter(isHidden)
+                .map(Violation::path)
+                .distinct()
+                .toList();
         return violations.stream()
                 .map(violation -> isHidden.test(violation) ? somewhere(violation) : seen(violation, hidden, reader))
                 .toList();
     }
 
     private static Violation somewhere(Violation violation) {
-        return new Violation(Path.ROOT, violation.rule(), null, "this rule is broken at " + SOMEWHERE, violation.appTag());
+        return new Violation(
+                Path.ROOT, violation.rule(), null, "this rule is broken at " + SOMEWHERE, violation.appTag());
     }
 
     private static Violation seen(Violation violation, List<Path> hidden, PolicyDecision reader) {

@@ -175,8 +175,8 @@ class PastServiceTest {
     private ConfigStore storeThatRunsFirst(Queue<Runnable> actions) {
         return Reflection.newProxy(ConfigStore.class, (_, method, arguments) -> {
             if (method.getName().equals("before") && (int) arguments[2] > 1) {
- Optional.ofNullable(actions.poll()).ifPresent(Runnable::run);
-}
+                Optional.ofNullable(actions.poll()).ifPresent(Runnable::run);
+            }
             return method.invoke(server.store(), arguments);
         });
     }

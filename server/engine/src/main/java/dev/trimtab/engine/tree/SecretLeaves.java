@@ -44,7 +44,8 @@ public final class SecretLeaves {
         for (Match secret : node == null ? List.<Match>of() : in(at, node)) {
             Path path = secret.instance().path();
             if (reader.visible(path) && !reader.reveals(path)) {
-                OptionalLong fingerprint = Fingerprint.configured(secret.instance(), secret.node(), null, Visibility.ALL);
+                OptionalLong fingerprint =
+                        Fingerprint.configured(secret.instance(), secret.node(), null, Visibility.ALL);
                 fingerprints.put(path.toString(), fingerprint.orElse(0));
             }
         }
@@ -62,9 +63,13 @@ public final class SecretLeaves {
             }
             case DataContainerNode container -> {
                 for (DataContainerChild child : container.body()) {
-                    SchemaNode below = child instanceof ChoiceNode ? schema : schema.child(child.name().getNodeType());
+                    SchemaNode below = child instanceof ChoiceNode
+                            ? schema
+                            : schema.child(child.name().getNodeType());
                     if (below != null && below.hasSecrets()) {
-                        Path place = child instanceof ChoiceNode ? at.path() : at.path().child(PathResolver.pathName(below));
+                        Path place = child instanceof ChoiceNode
+                                ? at.path()
+                                : at.path().child(PathResolver.pathName(below));
                         look(new Instance(place, below, at.id().node(child.name())), child, found);
                     }
                 }
