@@ -1,6 +1,5 @@
 package dev.trimtab.app.audit;
 
-import com.google.errorprone.annotations.MustBeClosed;
 import dev.trimtab.core.audit.AuditEvent;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -138,7 +137,7 @@ final class AuditFiles implements AutoCloseable {
     }
 
     /** The lines of a file; to be closed. Does not fail at bytes that are no text. */
-    @MustBeClosed
+    @SuppressWarnings("StreamResourceLeak") // the caller closes it
     static Stream<String> lines(Path file) throws IOException {
         return Files.lines(file, StandardCharsets.ISO_8859_1);
     }

@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Writes events to disk, and finds them again. Thread-safe.
  *
  * <p>Whoever records an event only puts it into a queue, which is written ten times a second, without waiting for the disk. If too many
- * wait, the one who adds another writes them all. What a kill takes of the queue is made good from the transactions, see {@link #follow}; what an
+ * wait, the one who adds another waits until all are written. What a kill takes of the queue is made good from the transactions, see {@link #follow}; what an
  * administrator does is no transaction, and is written at once.
  */
 public final class AuditLog implements Audit, AutoCloseable {
@@ -153,7 +155,16 @@ public final class AuditLog implements Audit, AutoCloseable {
         waiting.add(new Noted(clock.instant(), event));
         boolean isUrgent = event.action() == AuditEvent.Action.ADMINISTER && event.outcome() == AuditEvent.Outcome.DONE;
         if (count.incrementAndGet() > WAITING_MAX || isUrgent) {
-            write();
+            awaitWriter();
+        }
+    }
+
+    /** Not on the caller's thread: an interrupt of it would close the file for good. */
+    private void awaitWriter() {
+        try {
+            CompletableFuture.runAsync(this::write, writer).join();
+        } catch (RejectedExecutionException _) {
+            // The audit log is closed.
         }
     }
 

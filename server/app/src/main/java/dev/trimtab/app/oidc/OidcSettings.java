@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * The identity provider, and what its tokens must say.
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param clientSecret a file with the secret of that client; {@code oidc-client-secret}, default none
  * @param groupsClaim the claim that holds the groups; {@code oidc-groups-claim}, default {@code groups}
  * @param nameClaim the claim that holds the name of the user; {@code oidc-name-claim}, default {@code preferred_username}
- * @param authorities PEM file of the authorities that may have signed the provider's certificate; {@code oidc-authorities}, default
+ * @param tls trusts the authorities that may have signed the provider's certificate; {@code oidc-authorities}, default
  *     those that Java trusts
  * @param scopes what the server asks for when somebody signs in; {@code oidc-scopes}, default {@code openid profile}
  */
@@ -25,7 +26,7 @@ public record OidcSettings(
         Optional<Path> clientSecret,
         String groupsClaim,
         String nameClaim,
-        Optional<Path> authorities,
+        Optional<SSLContext> tls,
         List<String> scopes) {
     public OidcSettings {
         scopes = List.copyOf(scopes);

@@ -22,7 +22,7 @@ public record OpenIdConnect(SignIns signIns, List<CredentialVerifier> verifiers)
      */
     public static OpenIdConnect open(OidcSettings settings, InstantSource clock) {
         try {
-            var http = new ProviderHttp(settings.authorities());
+            var http = new ProviderHttp(settings.tls());
             var provider = new Provider(settings.issuer(), http, clock);
             provider.introduce();
             var tokens = new ProviderTokens(settings, provider, clock);

@@ -2,10 +2,9 @@ package dev.trimtab.app.oidc;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
-import dev.trimtab.app.start.ClientTls;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Sends requests to the provider, within a time limit. Follows no redirects: requests carry secrets. */
@@ -15,9 +14,8 @@ final class ProviderHttp {
 
     private final Optional<SSLSocketFactory> tls;
 
-    ProviderHttp(Optional<Path> authorities) {
-        this.tls = authorities.map(
-                _ -> ClientTls.context(authorities, Optional.empty()).getSocketFactory());
+    ProviderHttp(Optional<SSLContext> tls) {
+        this.tls = tls.map(SSLContext::getSocketFactory);
     }
 
     HTTPResponse send(HTTPRequest request) throws IOException {

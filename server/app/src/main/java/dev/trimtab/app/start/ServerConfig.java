@@ -311,7 +311,7 @@ public record ServerConfig(
                     file("oidc-client-secret"),
                     text("oidc-groups-claim", "groups"),
                     text("oidc-name-claim", "preferred_username"),
-                    file("oidc-authorities"),
+                    file("oidc-authorities").map(file -> ClientTls.context(Optional.of(file), Optional.empty())),
                     scopes("oidc-scopes"));
             if (issuer == null && values.keySet().stream().anyMatch(key -> key.startsWith("oidc-"))) {
                 throw new StartException("setting oidc-issuer is missing, and the other settings of oidc need it");

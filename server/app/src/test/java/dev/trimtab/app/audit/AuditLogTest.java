@@ -234,4 +234,15 @@ class AuditLogTest {
             assertThat(transactions(audit)).isEqualTo("4 3*");
         }
     }
+
+    @Test
+    void whatAnAdministratorDoesIsInTheFileAtOnceAlsoFromAnInterruptedThread() throws IOException {
+        try (AuditLog audit = open(2, 40 * MIB)) {
+            Thread.currentThread().interrupt();
+            audit.record(new AuditEvent(OLGA, Action.ADMINISTER, "DELETE /api/v1/users/paul", Outcome.DONE));
+            assertThat(Thread.interrupted()).isTrue();
+
+            assertThat(files().getFirst()).content().contains("users/paul");
+        }
+    }
 }
