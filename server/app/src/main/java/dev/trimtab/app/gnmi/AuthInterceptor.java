@@ -44,8 +44,11 @@ final class AuthInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Credentials credentials;
         Origin origin = origin(call);
+        if (call.getMethodDescriptor().getFullMethodName().equals(AdminService.LOGIN)) {
+            return Contexts.interceptCall(Caller.isAnonymous(origin), call, headers, next);
+        }
+        Credentials credentials;
         Principal principal;
         try {
             credentials = credentials(call, headers);

@@ -1,5 +1,6 @@
 package dev.trimtab.app.gnmi;
 
+import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import io.grpc.Context;
 import java.util.Objects;
@@ -9,8 +10,19 @@ import java.util.function.Supplier;
 final class Caller {
     private static final Context.Key<Principal> PRINCIPAL = Context.key("principal");
     private static final Context.Key<Supplier<Principal>> PRESENT = Context.key("present principal");
+    private static final Context.Key<Origin> ORIGIN = Context.key("origin");
 
     private Caller() {}
+
+    /** The sender of a login, of whom only the address is known. */
+    static Context isAnonymous(Origin origin) {
+        return Context.current().withValue(ORIGIN, origin);
+    }
+
+    /** Where a login comes from. */
+    static Origin origin() {
+        return Objects.requireNonNull(ORIGIN.get(), "this RPC is no login");
+    }
 
     /** @param present looks at the credentials again */
     static Context is(Principal principal, Supplier<Principal> present) {

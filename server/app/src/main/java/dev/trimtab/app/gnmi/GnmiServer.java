@@ -52,13 +52,15 @@ public final class GnmiServer implements AutoCloseable {
 
     /**
      * @param authenticator who sent a request; throws {@link dev.trimtab.engine.failure.FailureException} with {@code Unauthenticated}
+     * @param others further services on the same port, behind the same authentication
      * @throws IOException when the file of the client authorities cannot be used
      */
     GnmiServer(
             GnmiSettings settings,
             GnmiServices services,
             BiFunction<Credentials, Origin, Principal> authenticator,
-            InstantSource clock)
+            InstantSource clock,
+            BindableService... others)
             throws IOException {
         this.settings = settings;
         this.service = new GnmiService(services, settings, clock);
@@ -71,6 +73,10 @@ public final class GnmiServer implements AutoCloseable {
         for (BindableService one :
                 List.of(health.getHealthService(), ProtoReflectionServiceV1.newInstance(), reflectionOfOldClients())) {
             builder.addService(ServerInterceptors.intercept(GrpcServers.service(one), open));
+        }
+        for (BindableService other : others) {
+            builder.addService(
+                    ServerInterceptors.intercept(GrpcServers.service(other), new AuthInterceptor(authenticator), open));
         }
         this.server = builder.build();
     }
@@ -104,7 +110,11 @@ public final class GnmiServer implements AutoCloseable {
     public static GnmiServer start(ServerConfig config, Edges core) throws IOException {
         var services = new GnmiServices(core.models(), core.reads(), core.transactions(), core.southbound());
         var server = new GnmiServer(
-                GnmiSettings.of(config), services, core.identities().authenticator()::authenticate, Clock.systemUTC());
+                GnmiSettings.of(config),
+                services,
+                core.identities().authenticator()::authenticate,
+                Clock.systemUTC(),
+                new AdminService(core));
         server.start();
         return server;
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the calls that need no login: health and reflection. Whoever reaches the port can send them; together they hold at most
+ * Bounds the calls that need no login: health, reflection and the admin service's login itself. Whoever reaches the port can send them; together they hold at most
  * 64 MiB.
  */
 final class OpenCalls extends ServerStreamTracer.Factory implements ServerInterceptor {
@@ -25,6 +25,9 @@ final class OpenCalls extends ServerStreamTracer.Factory implements ServerInterc
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        if (!isOpen(call.getMethodDescriptor().getFullMethodName())) {
+            return next.startCall(call, headers);
+        }
         if (!free.tryAcquire()) {
             call.close(
                     Status.RESOURCE_EXHAUSTED.withDescription(
@@ -33,6 +36,10 @@ final class OpenCalls extends ServerStreamTracer.Factory implements ServerInterc
             return new ServerCall.Listener<>() {};
         }
         return new Counted<>(next.startCall(call, headers));
+    }
+
+    private static boolean isOpen(String method) {
+        return method.startsWith("grpc.") || method.equals(AdminService.LOGIN);
     }
 
     private final class Counted<Q> extends SimpleForwardingServerCallListener<Q> {
@@ -57,7 +64,7 @@ final class OpenCalls extends ServerStreamTracer.Factory implements ServerInterc
     /** Sees the bytes of a message as they arrive, long before there is a message. */
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-        return method.startsWith("grpc.") ? new Bound() : UNBOUNDED;
+        return isOpen(method) ? new Bound() : UNBOUNDED;
     }
 
     private static final class Bound extends ServerStreamTracer {

@@ -58,7 +58,7 @@ public final class Tokens {
      *
      * @param issuer who issues them; default {@code trimtab}
      * @param audience whom they are for; default {@code trimtab}
-     * @param lifetime from issue to expiry, one second to 30 days; default 12 hours
+     * @param lifetime from issue to expiry, one second to 365 days; default 12 hours
      */
     public record Settings(String issuer, String audience, Duration lifetime) {
         public static final Settings DEFAULT = new Settings("trimtab", "trimtab", Duration.ofHours(12));
@@ -67,8 +67,8 @@ public final class Tokens {
             if (issuer.isBlank() || audience.isBlank()) {
                 throw new IllegalArgumentException("tokens need an issuer and an audience");
             }
-            if (lifetime.compareTo(Duration.ofSeconds(1)) < 0 || lifetime.compareTo(Duration.ofDays(30)) > 0) {
-                throw new IllegalArgumentException("a token's lifetime is one second to 30 days, not " + lifetime);
+            if (lifetime.compareTo(Duration.ofSeconds(1)) < 0 || lifetime.compareTo(Duration.ofDays(365)) > 0) {
+                throw new IllegalArgumentException("a token's lifetime is one second to 365 days, not " + lifetime);
             }
         }
     }

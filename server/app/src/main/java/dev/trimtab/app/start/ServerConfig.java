@@ -163,7 +163,7 @@ public record ServerConfig(
                         settings.number("message-bytes-max", 4096, 1 << 30, 64 << 20),
                         settings.number("set-operations-max", 1, 1_000_000, 10_000),
                         Duration.ofMillis(settings.number("commit-timeout-ms", 100, 600_000, 5000)),
-                        Duration.ofMinutes(settings.number("token-lifetime-minutes", 1, 43_200, 720)),
+                        Duration.ofMinutes(settings.number("token-lifetime-minutes", 1, 525_600, 720)),
                         settings.number("changes-held", 16, 10_000_000, 16_384),
                         settings.number("event-streams-max", 1, 10_000, 200),
                         new ModelBounds(
