@@ -41,6 +41,7 @@ public final class Main {
     }
 
     private static void run(ServerConfig config) {
+        Upgrade.run(config, Main::say);
         Server server = Server.start(config, Main::say);
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().name("trimtab-stop").unstarted(server::close));

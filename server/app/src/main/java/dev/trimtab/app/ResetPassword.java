@@ -56,6 +56,7 @@ final class ResetPassword {
         if (!Files.isDirectory(config.data())) {
             throw new StartException("there is no data folder " + config.data().toAbsolutePath());
         }
+        Upgrade.run(config, sentence -> System.out.println("trimtab: " + sentence));
         var settings = RaftSettings.singleNode(config.data(), config.dataKey().read())
                 .withTimeouts(START_MAX, config.limits().commitTimeout());
         try (var store = RaftConfigStore.open(settings)) {

@@ -25,6 +25,7 @@ final class AdapterTargets {
     private final ServedModel served;
     private final Backend backend;
     private final Path folder;
+    private final Format1Files format1;
     private final int targetsMax;
     private final Map<TargetId, AdapterTarget> targets = new TreeMap<>();
     private final Set<Consumer<TargetId>> listeners = new CopyOnWriteArraySet<>();
@@ -33,6 +34,7 @@ final class AdapterTargets {
         this.served = served;
         this.backend = backend;
         this.folder = settings.folder().resolve("targets");
+        this.format1 = new Format1Files(settings.folder());
         this.targetsMax = settings.targetsMax();
     }
 
@@ -49,8 +51,10 @@ final class AdapterTargets {
     /** Reads what the last run accepted, and tells the backend. */
     synchronized void resume() throws IOException {
         Files.createDirectories(folder);
-        try (var files = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
-            for (Path file : files) {
+        try (var files = Files.list(folder)) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(SUFFIX)).toList()) {
+                format1.migrateAccepted(file);
                 String name = file.getFileName().toString();
                 open(new TargetId(name.substring(0, name.length() - SUFFIX.length())));
             }

@@ -53,7 +53,12 @@ public final class SdCoreAdapter {
     public static AdapterServer start(AdapterSettings settings, SdCoreSettings patience, CoreOptions cores)
             throws IOException {
         LoadedModel model = AdapterModel.load(new Aether21Plugin().describe());
-        return new AdapterServer(settings, model, backend(patience, settings.folder(), cores)).start();
+        ObjectsBackend backend = backend(patience, settings.folder(), cores);
+        var format1 = new Format1Ledger(settings.folder());
+        format1.handTo(backend);
+        AdapterServer adapter = new AdapterServer(settings, model, backend).start();
+        format1.retire();
+        return adapter;
     }
 
     /** The cores and user planes behind an adapter; does nothing until it is resumed. */

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * transactions/} has what was committed; {@code origin} is there if the log goes on from a backup.
  */
 final class DataFolder implements AutoCloseable {
-    /** What this version writes, and the only one that it reads. */
-    private static final String FORMAT = "trimtab-store 2";
+    /** What this version writes. */
+    private static final String FORMAT = "trimtab-store 3";
+    /** Read as it is. Opening it changes the mark, so that its own release does not misread what is added. */
+    private static final String FORMAT_2 = "trimtab-store 2";
 
     static final String FORMAT_FILE = "FORMAT";
     static final String TRANSACTIONS = "transactions";
@@ -81,7 +83,7 @@ final class DataFolder implements AutoCloseable {
         return new Origin(folder.resolve(Origin.NAME), key);
     }
 
-    private static FileChannel lock(Path folder) throws IOException {
+    static FileChannel lock(Path folder) throws IOException {
         FileChannel channel =
                 FileChannel.open(folder.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable FileLock lock = null;
@@ -109,7 +111,11 @@ final class DataFolder implements AutoCloseable {
         Path file = folder.resolve(FORMAT_FILE);
         if (Files.exists(file)) {
             String found = Files.readString(file).strip();
-            if (!found.startsWith(FORMAT + " ")) {
+            if (found.equals(FORMAT_2 + " " + key.id())) {
+                writeFormat(folder, format(key));
+                return;
+            }
+            if (!found.startsWith(FORMAT + " ") && !found.startsWith(FORMAT_2 + " ")) {
                 throw new StartException("the data folder " + folder + " is of format '" + found
                         + "', this version reads '" + FORMAT + "': start the version that wrote it");
             }
@@ -123,12 +129,14 @@ final class DataFolder implements AutoCloseable {
         if (Files.isDirectory(raft()) && !isEmpty(raft())) {
             throw new StartException("the data folder " + folder + " has a log but no file FORMAT: it is not complete");
         }
-        writeFormat(file);
+        writeFormat(folder, format(key));
     }
 
-    private void writeFormat(Path file) throws IOException {
+    /** Replaces the file {@link #FORMAT_FILE} of a folder atomically. */
+    static void writeFormat(Path folder, String format) throws IOException {
+        Path file = folder.resolve(FORMAT_FILE);
         Path temporary = folder.resolve("FORMAT.new");
-        Files.write(temporary, List.of(format(key)));
+        Files.write(temporary, List.of(format));
         try (var channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             channel.force(true);
         }

@@ -44,9 +44,7 @@ record Origin(Path file, DataKey key) {
             throw new IOException("the file " + file + " is damaged");
         }
         byte[] plain = key.decrypt(NAME, bytes);
-        var state = StoreState.readFrom(new DataInputStream(new ByteArrayInputStream(plain)), log);
-        state.skipTerms();
-        return state;
+        return StoreState.readFrom(new DataInputStream(new ByteArrayInputStream(plain)), log);
     }
 
     /** Tells it from other ones; 0 for the empty state. */

@@ -18,6 +18,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +52,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     private final TransactionFiles transactions;
     private final Proposer proposer;
     private final BatchProposer batches;
+    private final boolean isRestored;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private RaftConfigStore(
@@ -67,6 +70,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         this.node = node;
         this.view = view;
         this.proposer = proposer;
+        this.isRestored = Files.exists(data.origin().file());
         this.batches = new BatchProposer(proposer, settings.bounds().transactionBytesMax());
     }
 
@@ -99,7 +103,8 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         var view = new StoreView(firstState(data.origin(), transactions));
         var space = new DiskSpace(data.raft(), settings.bounds());
         var flush = new JournalFlush(space);
-        var type = new StorePrimitiveType(view, data.origin(), transactions, flush, settings.key());
+        var type = new StorePrimitiveType(
+                self -> new StoreService(self, view, data.origin(), transactions, flush, settings.key()));
         RaftNode node = RaftNode.open(
                 settings.withBounds(settings.bounds().withEntryBytesMax(entryBytesMax)), data.raft(), type, flush);
         var proposer = new Proposer(node.client(), type, view, settings);
@@ -258,7 +263,16 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         if (lease.length() > LEASE_CHARS_MAX) {
             throw new IllegalArgumentException("the name of a lease has at most " + LEASE_CHARS_MAX + " characters");
         }
-        return proposer.propose(new StoreOperation.Acquire(lease, holder)).term();
+        return proposer.propose(new StoreOperation.Acquire(lease, holder, lowestTerm()))
+                .term();
+    }
+
+    /**
+     * After a restore, backends may know terms that the backup does not: those given after it was taken, or after an earlier restore of
+     * it. The time in microseconds is above all of them.
+     */
+    private long lowestTerm() {
+        return isRestored ? ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) : 1;
     }
 
     @Override

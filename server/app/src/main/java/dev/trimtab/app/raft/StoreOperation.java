@@ -45,8 +45,8 @@ sealed interface StoreOperation {
     /** Notes what backends answered. */
     record Note(List<TargetResult> results) implements StoreOperation {}
 
-    /** Gives the next term of a lease. */
-    record Acquire(String lease, String holder) implements StoreOperation {}
+    /** Gives the next term of a lease, which is at least {@code lowest}. */
+    record Acquire(String lease, String holder, long lowest) implements StoreOperation {}
 
     /** Notes what a backend may hold. */
     record Hold(TargetId target, Set<Revision> revisions) implements StoreOperation {}
@@ -80,10 +80,11 @@ sealed interface StoreOperation {
                     out.writeByte(4);
                     StoreFormat.writeList(results, out, StoreFormat::writeResult);
                 }
-                case Acquire(String lease, String holder) -> {
-                    out.writeByte(5);
+                case Acquire(String lease, String holder, long lowest) -> {
+                    out.writeByte(8);
                     out.writeUTF(lease);
                     out.writeUTF(holder);
+                    out.writeLong(lowest);
                 }
                 case Hold(TargetId target, var revisions) -> {
                     out.writeByte(6);
@@ -112,9 +113,10 @@ sealed interface StoreOperation {
                 case 2 -> new Stage(in.readInt(), in.readAllBytes());
                 case 3 -> new CommitStaged(in.readInt(), in.readAllBytes());
                 case 4 -> new Note(StoreFormat.readList(in, StoreFormat::readResult));
-                case 5 -> new Acquire(in.readUTF(), in.readUTF());
+                case 5 -> new Acquire(in.readUTF(), in.readUTF(), 1); // of format 2
                 case 6 -> new Hold(new TargetId(in.readUTF()), StoreFormat.readHeld(in));
                 case 7 -> new Join(in.readLong());
+                case 8 -> new Acquire(in.readUTF(), in.readUTF(), in.readLong());
                 default -> throw new IOException("operation of unknown kind " + kind);
             };
         });

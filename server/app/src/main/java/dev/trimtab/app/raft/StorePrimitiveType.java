@@ -1,6 +1,5 @@
 package dev.trimtab.app.raft;
 
-import dev.trimtab.core.encryption.DataKey;
 import io.atomix.primitive.PrimitiveBuilder;
 import io.atomix.primitive.PrimitiveManagementService;
 import io.atomix.primitive.PrimitiveType;
@@ -10,6 +9,7 @@ import io.atomix.primitive.service.PrimitiveService;
 import io.atomix.primitive.service.ServiceConfig;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Tells Atomix which state machine to make.
@@ -21,18 +21,10 @@ final class StorePrimitiveType implements PrimitiveType {
     /** In the log and in snapshots: never changes. */
     private static final String NAME = "trimtab-store";
 
-    private final StoreView view;
-    private final Origin origin;
-    private final TransactionFiles transactions;
-    private final JournalFlush flush;
-    private final DataKey key;
+    private final Function<StorePrimitiveType, PrimitiveService> service;
 
-    StorePrimitiveType(StoreView view, Origin origin, TransactionFiles transactions, JournalFlush flush, DataKey key) {
-        this.view = view;
-        this.origin = origin;
-        this.transactions = transactions;
-        this.flush = flush;
-        this.key = key;
+    StorePrimitiveType(Function<StorePrimitiveType, PrimitiveService> service) {
+        this.service = service;
     }
 
     @Override
@@ -42,7 +34,7 @@ final class StorePrimitiveType implements PrimitiveType {
 
     @Override
     public PrimitiveService newService(ServiceConfig config) {
-        return new StoreService(this, view, origin, transactions, flush, key);
+        return service.apply(this);
     }
 
     @Override

@@ -127,7 +127,8 @@ final class StoreService implements PrimitiveService {
                 state.hold(target, revisions);
                 yield new StoreAnswer(index, List.of(), 0);
             }
-            case StoreOperation.Acquire acquire -> new StoreAnswer(index, List.of(), state.acquire(acquire.lease()));
+            case StoreOperation.Acquire acquire ->
+                new StoreAnswer(index, List.of(), state.acquire(acquire.lease(), acquire.lowest()));
             case StoreOperation.Join(long other) -> {
                 requireSameOrigin(other);
                 yield new StoreAnswer(index, List.of(), 0);

@@ -29,6 +29,12 @@ public record DataKeyFile(Path path) {
         return find().orElseGet(this::make);
     }
 
+    /** What the operator is told when data is encrypted for the first time. */
+    public String advice() {
+        return "all data is encrypted with the key in " + path
+                + " ; keep a copy elsewhere, for without it nobody can read the data or a backup";
+    }
+
     private Optional<DataKey> find() {
         try {
             return new PrivateFile(path).read().map(this::decoded);

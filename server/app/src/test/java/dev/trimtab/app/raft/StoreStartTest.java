@@ -67,11 +67,11 @@ class StoreStartTest {
     @Test
     void folderOfAnUnknownFormatIsRefused() throws IOException {
         open().close();
-        Files.writeString(folder.resolve("FORMAT"), "trimtab-store 1\n");
+        Files.writeString(folder.resolve("FORMAT"), "trimtab-store 99\n");
 
         assertThatExceptionOfType(StartException.class)
                 .isThrownBy(this::open)
-                .withMessageContaining("is of format 'trimtab-store 1', this version reads 'trimtab-store 2'");
+                .withMessageContaining("is of format 'trimtab-store 99', this version reads 'trimtab-store 3'");
     }
 
     @Test

@@ -22,9 +22,6 @@ import java.util.function.Consumer;
 public final class StoreState {
     private static final int FORMAT = 4;
 
-    /** More than any server gives out between two backups. */
-    private static final long TERMS_SKIPPED = 1L << 32;
-
     private final Consumer<LoggedTransaction> log;
     private final Map<TargetId, Base> present = new HashMap<>();
     private final Map<TargetId, Trail> trails = new HashMap<>();
@@ -123,7 +120,14 @@ public final class StoreState {
 
     /** See {@link ConfigStore#acquire}. */
     public long acquire(String lease) {
-        long term = 1 + terms.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        return acquire(lease, 1);
+    }
+
+    /** The same with a term of at least {@code lowest}. */
+    public long acquire(String lease, long lowest) {
+        long term = Math.max(
+                lowest,
+                1 + terms.values().stream().mapToLong(Long::longValue).max().orElse(0));
         terms.put(lease, term);
         return term;
     }
@@ -136,13 +140,6 @@ public final class StoreState {
     /** See {@link ConfigStore#records}. */
     public List<StoredRecord> records(String prefix) {
         return records.startingWith(prefix);
-    }
-
-    /**
-     * Begins the terms of all leases anew, far above. After a backup has been restored, adapters may know higher terms than it has.
-     */
-    public void skipTerms() {
-        terms.replaceAll((_, term) -> term + TERMS_SKIPPED);
     }
 
     /**

@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ public final class ObjectsBackend implements Backend {
     private final Map<TargetId, Translator> translators = new ConcurrentHashMap<>();
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
     private final Map<TargetId, Map<URI, Recovery>> recoveries = new ConcurrentHashMap<>();
+    private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
     private final SystemsHealth health = new SystemsHealth(Clock.systemUTC(), target -> onStateChange.accept(target));
     private boolean isResumed;
@@ -90,10 +92,26 @@ public final class ObjectsBackend implements Backend {
         recoveries.put(target, Recovery.of(earlier, translation));
     }
 
+    /**
+     * Makes an object the adapter's own that an earlier version of it made without this ledger. Called before {@link #resume}, which
+     * saves it.
+     *
+     * @param sent what its system accepted; null if that is not known
+     */
+    public synchronized void adopt(TargetId target, ObjectKey key, @Nullable ObjectNode sent) {
+        adopted.computeIfAbsent(target, _ -> new AdoptedObjects()).add(key, sent);
+    }
+
     /** Starts the checks in the background. What each system accepted is in the ledgers. */
     @Override
     public synchronized void resume(Map<TargetId, Configuration> accepted) {
         accepted.forEach((target, configuration) -> configurations.put(target, configuration.json()));
+        adopted.forEach((target, objects) -> {
+            JsonNode configuration = configurations.getOrDefault(target, MissingNode.getInstance());
+            objects.save(
+                    target, new Translator(translation).translate(configuration).values(), ledgers);
+        });
+        adopted.clear();
         Set<URI> known = new TreeSet<>();
         for (TargetId target : ledgers.targets()) {
             Ledger ledger = ledgers.of(target);
