@@ -37,6 +37,7 @@
     <module>test/architecture</module>
     <module>test/models</module>
     <module>test/conformance</module>
+    <module>test/compatibility</module>
     <module>test/bench</module>
   </modules>
 

@@ -1,0 +1,110 @@
+#!/usr/bin/env bash
+# Records what later releases must keep, by running a built checkout of a release: docs/upgrading.md.
+#
+#   test/compatibility/record.sh CHECKOUT
+#
+# Writes src/test/resources/releases/COMMIT/ beside this script. It needs JAVA_HOME, curl and .tools/bin/buf.
+set -euo pipefail
+here=$(dirname "$(readlink -f "$0")")
+release=$(readlink -f "$1")
+out=$here/src/test/resources/releases/$(git -C "$release" rev-parse --short=8 HEAD)
+work=$(mktemp -d)
+trap 'kill $(jobs -p) 2> /dev/null || true; rm -rf "$work"' EXIT
+mkdir -p "$out" "$work/stored/expected" "$work/api"
+cd "$work/stored"
+export TRIMTAB_SESSION=$work/session.json
+url=http://127.0.0.1:19080
+# The tests start the recorded server, and it calls its adapter: an address that no other test uses.
+adapter_host=127.77.0.1
+
+await() { for _ in $(seq 600); do "$@" > /dev/null 2>&1 && return; sleep 0.2; done; echo "timed out: $*" >&2; return 1; }
+trimtab() { "$release/trimtab" "$@" > /dev/null; }
+api() { curl -sS --fail-with-body -u "admin:$password" -H 'Content-Type: application/json' "${@:2}" "$url$1"; }
+
+start_server() {
+    printf 'gnmi-port = 0\nrest-port = 19080\n' > "$work/settings"
+    "$release/trimtab" up --config "$work/settings" > "$work/server.log" 2>&1 &
+    server=$!
+    await grep 'REST at' "$work/server.log"
+}
+
+start_backend() {
+    echo 'void main() throws Exception { dev.trimtab.fixtures.sdcore.SimulatedSdCore.start(19500); Thread.sleep(600_000); }' > "$work/Core.java"
+    "$JAVA_HOME/bin/java" -cp "$release/test/fixtures/target/trimtab-demo.jar" "$work/Core.java" > /dev/null 2>&1 &
+    "$release/trimtab" sd-core --listen "$adapter_host:19400" --data adapter > "$work/adapter.log" 2>&1 &
+    adapter=$!
+    await curl -s http://127.0.0.1:19500/
+    await grep 'adapter at' "$work/adapter.log"
+}
+
+# Format 1 has no command for it: the user gets the administrator's password hash.
+add_user() {
+    if [ "$format" = 1 ]; then
+        kill "$server"
+        wait "$server" || true
+        local hash
+        hash=$(grep -o '[$]argon2id[^"]*' data/users.json)
+        printf '{"users": [{"name": "admin", "password": "%s", "groups": ["administrator"]},
+            {"name": "viewer", "password": "%s", "groups": ["reader@acme"]}]}\n' "$hash" "$hash" > data/users.json
+        start_server
+    else
+        api /api/v1/users -d "{\"name\": \"viewer\", \"groups\": [\"reader@acme\"], \"password\": \"$password\"}" > /dev/null
+    fi
+}
+
+# Format 1 takes a snapshot only when a file of its log is full. The values are larger than one entry.
+fill_log() {
+    for letter in a b c d e f g h i j k l m n o p q r s t; do
+        { printf '{"note": "'; head -c 1100000 /dev/zero | tr '\0' "$letter"; printf '"}'; } |
+            api /net/v1.0.x/lab/net -X PATCH --data-binary @- > /dev/null
+    done
+    trimtab set --target lab /net/note short
+    await test ! -e data/raft/trimtab-1.log
+}
+
+# What releases since format 2 store beside the transactions.
+add_records() {
+    trimtab apply --yes -f "$here/input/workflow.yaml"
+    api /api/v1/workflows/gold-class/instances -d '{"name": "platinum"}' > expected/instance.json
+    api /api/v1/change-sets -d '{"title": "a draft"}' > /dev/null
+    trimtab service-accounts add ci --groups reader@acme
+    trimtab service-accounts token ci pipeline
+}
+
+start_backend
+start_server
+format=$(cut -d ' ' -f 2 data/FORMAT)
+password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
+printf %s "$password" > admin-password
+add_user
+echo "$password" | trimtab login --server $url --user admin
+cp -r "$here/input/net" "$work/net"
+(cd "$work" && "$JAVA_HOME/bin/jar" -xf "$release"/server/app/target/lib/rfc6991-ietf-inet-types-*.jar && cp META-INF/yang/*.yang net)
+trimtab models add "$work/net" --name net --version 1.0.0 --implement net
+trimtab set --target system '/system/targets/target[name=lab]' '{"model": "net", "version": "1.0.0"}'
+trimtab set --target system '/system/targets/target[name=acme]' \
+    "{\"model\": \"aether\", \"version\": \"2.1.0\", \"connection\": {\"address\": \"$adapter_host\", \"port\": 19400, \"tls\": false}}"
+trimtab set --target acme / "$(cat "$here/input/acme.json")" --wait 60 --comment 'the first slices'
+trimtab set --target lab /net '{"rule": [{"name": "z"}, {"name": "a"}], "note": "Grüße"}'
+[ "$format" != 1 ] || fill_log
+trimtab set --target acme '/traffic-class[traffic-class-id=gold]/pdb' 100 --wait 60 --comment 'a shorter delay'
+trimtab set --target lab /net/gateway '2001:DB8:0:0::1'
+[ "$format" = 1 ] || add_records
+
+api /aether/v2.1.x/acme'?content=config' > expected/acme.json
+api /net/v1.0.x/lab'?content=config' > expected/lab.json
+api /api/v1/transactions > expected/transactions.json
+[ "$format" = 1 ] || trimtab backup backup.zip
+for document in api/v1 aether/v2.0.x aether/v2.1.x system/v1.0.x; do
+    [ "$format" = 1 ] || api "/openapi/$document.json" --create-dirs -o "$work/api/openapi/$document.json"
+done
+kill -9 "$server" "$adapter"
+rm -rf plugins
+"$JAVA_HOME/bin/jar" -cMf "$out/stored.zip" .
+
+"$here/../../.tools/bin/buf" build "$release/proto/src/main/proto" --exclude-source-info -o "$out/protocols.binpb"
+"$here/commands.sh" "$release/trimtab" > "$out/commands.txt"
+if [ "$format" != 1 ]; then
+    cp "$release"/{model-plugins/{model-api,plugin-host},adapters/adapter-kit}/target/trimtab-*[0-9T].jar "$work/api"
+    "$JAVA_HOME/bin/jar" -cMf "$out/api.zip" -C "$work/api" .
+fi

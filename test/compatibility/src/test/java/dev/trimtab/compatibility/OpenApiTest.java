@@ -1,0 +1,86 @@
+package dev.trimtab.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.server.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The served OpenAPI documents keep every operation, parameter, response, member and enumerated value of a release. */
+class OpenApiTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final List<String> DOCUMENTS = List.of("api/v1", "aether/v2.0.x", "aether/v2.1.x", "system/v1.0.x");
+    /** Members whose content is for people. */
+    private static final Set<String> PROSE = Set.of("description", "summary", "title", "example", "examples");
+    /** Members whose values programs depend on. Bounds and patterns may grow wider, so only their presence counts. */
+    private static final Set<String> NAMES = Set.of("operationId", "$ref", "enum", "type", "in");
+
+    @Test
+    @Tag("slow")
+    void nothingIsRemoved(@TempDir Path folder) throws IOException {
+        Path released = Release.FORMAT_2.unpackApi(folder.resolve("released"));
+        try (ServerProcess server = Release.startToday(folder.resolve("server"));
+                var clients = new Clients(server)) {
+            for (String name : DOCUMENTS) {
+                String path = "openapi/" + name + ".json";
+                JsonNode before = JSON.readTree(released.resolve(path).toFile());
+
+                assertThat(removed(
+                                before, clients.rest("GET", "/" + path, "", "").body()))
+                        .as("removed from %s", path)
+                        .isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void removalsAreFoundAndAdditionsAreNot() throws IOException {
+        JsonNode before = JSON.readTree("""
+                {"paths": {"/a": {"get": {"summary": "x", "parameters": [{"name": "p"}, {"name": "q"}]}}},
+                 "components": {"schemas": {"S": {"properties": {"title": {"enum": ["u", "v"]}}}}}}""");
+        JsonNode after = JSON.readTree("""
+                {"paths": {"/a": {"get": {"parameters": [{"name": "r"}, {"name": "q"}]}, "put": {}}},
+                 "components": {"schemas": {"S": {"properties": {"title": {"enum": ["v", "w"]}}}}}}""");
+
+        assertThat(removed(before, after))
+                .containsExactly(
+                        "components schemas S properties title enum = u",
+                        "paths /a get parameters p",
+                        "paths /a get parameters p name");
+    }
+
+    private static Set<String> removed(JsonNode before, JsonNode after) {
+        Set<String> removed = facts(before);
+        removed.removeAll(facts(after));
+        return removed;
+    }
+
+    private static Set<String> facts(JsonNode document) {
+        Set<String> facts = new TreeSet<>();
+        List.of("paths", "components").forEach(part -> collect(document.path(part), part, part, facts));
+        return facts;
+    }
+
+    private static void collect(JsonNode node, String member, String place, Set<String> facts) {
+        facts.add(place);
+        if (node.isArray()) {
+            node.forEach(one -> collect(
+                    one, member, one.has("name") ? place + " " + one.get("name").asText() : place, facts));
+        } else if (node.isObject()) {
+            node.properties().stream()
+                    .filter(one -> member.equals("properties") || !PROSE.contains(one.getKey()))
+                    .forEach(one -> collect(one.getValue(), one.getKey(), place + " " + one.getKey(), facts));
+        } else if (NAMES.contains(member)) {
+            facts.add(place + " = " + node.asText());
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package dev.trimtab.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.app.start.DataKeyFile;
+import dev.trimtab.core.backup.BackupFile;
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Scale;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data folders and backups that earlier releases wrote open whole. Each release was killed after its last change. */
+@Tag("slow")
+class StoredDataTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void folderOfFormat1IsMigratedAndItsFilesAreKept() throws IOException {
+        Release.FORMAT_1.unpackStored(folder);
+        byte[] users = Files.readAllBytes(folder.resolve("data/users.json"));
+
+        assertOpensWhole();
+
+        assertThat(folder.resolve("server.log"))
+                .content()
+                .contains("kept in " + folder.resolve("data/format-1"), "all data is encrypted")
+                .doesNotContain("has the password");
+        assertThat(folder.resolve("data/format-1/users.json")).hasBinaryContent(users);
+        assertThat(folder.resolve("data/format-1/FORMAT")).hasContent("trimtab-store 1");
+        assertThat(folder.resolve("data").toFile().list()).doesNotContain("users.json", "token.key", "migrating");
+    }
+
+    @Test
+    void migrationThatIsKilledLosesNothing() throws Exception {
+        Release.FORMAT_1.unpackStored(folder);
+        long seed = System.nanoTime();
+        System.out.println("seed " + seed);
+        var random = new Random(seed);
+
+        for (int kill = 0; kill < Scale.of(1, 6); kill++) {
+            killWhenThereIs("data/migrating/data/transactions", random.nextInt(300));
+        }
+        killWhenThereIs("data/format-1", 0);
+
+        assertOpensWhole();
+    }
+
+    /** The files move within a millisecond, so the test puts the folder into the state between two moves. */
+    @Test
+    void migrationThatStoppedBetweenTwoMovesIsFinished() throws Exception {
+        Path data = Release.FORMAT_1.unpackStored(folder).resolve("data");
+        killWhenThereIs("data/audit", 0);
+        Path built = Files.createDirectories(data.resolve("migrating/data"));
+        for (String name : List.of("transactions", "origin", "FORMAT")) {
+            Files.move(data.resolve(name), built.resolve(name));
+        }
+        Files.writeString(data.resolve("FORMAT"), "trimtab-store 1, migrated but for the last step\n");
+
+        assertOpensWhole();
+    }
+
+    @Test
+    void damagedFolderOfFormat1StopsTheStartAndStaysAsItIs() throws IOException {
+        Path data = Release.FORMAT_1.unpackStored(folder).resolve("data");
+        try (var files = Files.newDirectoryStream(data.resolve("raft"), "*.snapshot");
+                var snapshot = new RandomAccessFile(files.iterator().next().toFile(), "rw")) {
+            snapshot.seek(100_000);
+            snapshot.write('!');
+        }
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> Release.startToday(folder))
+                .withMessageContainingAll("cannot be migrated; it is unchanged", "the snapshot is damaged");
+
+        assertThat(data.resolve("FORMAT")).hasContent("trimtab-store 1");
+        assertThat(data.toFile().list()).contains("raft", "users.json").doesNotContain("migrating", "format-1");
+    }
+
+    @Test
+    void folderOfFormat2Opens() throws IOException {
+        Release.FORMAT_2.unpackStored(folder);
+
+        try (ServerProcess server = Release.startToday(folder);
+                var clients = new Clients(server)) {
+            assertWhole(server, clients);
+            assertRecordsOfFormat2(clients);
+        }
+
+        assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 3 ");
+    }
+
+    @Test
+    void backupOfFormat2IsRestored() throws IOException {
+        Release.FORMAT_2.unpackStored(folder);
+        Files.move(folder.resolve("data"), folder.resolve("lost"));
+
+        new BackupFile(folder.resolve("backup.zip"))
+                .restore(folder.resolve("data"), new DataKeyFile(folder.resolve("data.key")).read());
+
+        try (ServerProcess server = Release.startToday(folder);
+                var clients = new Clients(server)) {
+            assertWhole(server, clients);
+            assertRecordsOfFormat2(clients);
+        }
+    }
+
+    private void killWhenThereIs(String file, int delayMillis) throws Exception {
+        Path settings = Files.writeString(folder.resolve("killed.properties"), "gnmi-port = 0\nrest-port = 0\n");
+        var command = new ArrayList<>(Release.SERVER);
+        command.addAll(List.of("--config", settings.toString()));
+        Path printed = folder.resolve("killed.log");
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(printed.toFile())
+                .start();
+        try {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(2)).until(() -> {
+                String text = Files.readString(printed);
+                return text.contains("REST at") || (text.contains("migrating") && Files.exists(folder.resolve(file)));
+            });
+            TimeUnit.MILLISECONDS.sleep(delayMillis); // the moment of the kill is random; nothing is waited for
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    private void assertOpensWhole() throws IOException {
+        try (ServerProcess server = Release.startToday(folder);
+                var clients = new Clients(server)) {
+            assertWhole(server, clients);
+        }
+    }
+
+    private void assertWhole(ServerProcess server, Clients clients) throws IOException {
+        clients.commit("system", "/system/retention", "{\"days\": 36500}", TIMEOUT); // the recording grows old
+        assertThat(get(clients, "/aether/v2.1.x/acme?content=config")).isEqualTo(expected("acme"));
+        JsonNode lab = expected("lab");
+        ((ObjectNode) lab.required("net")).put("gateway", "2001:db8::1"); // made canonical by the first start
+        assertThat(get(clients, "/net/v1.0.x/lab?content=config")).isEqualTo(lab);
+        assertHistory(clients);
+        assertThat(clients.getAs("viewer", server.password(), "/aether/v2.1.x/acme")
+                        .status())
+                .isEqualTo(200);
+        assertThat(clients.getAs("viewer", server.password(), "/net/v1.0.x/lab").status())
+                .isEqualTo(404);
+    }
+
+    private void assertHistory(Clients clients) throws IOException {
+        JsonNode recorded = expected("transactions").required("transactions");
+        int newest = recorded.get(0).required("index").asInt();
+        JsonNode present =
+                get(clients, "/api/v1/transactions?before=" + (newest + 1)).required("transactions");
+        assertThat(present).hasSize(newest);
+        assertContains(present, recorded, "transactions");
+
+        String delay = "/aether/v2.1.x/acme/traffic-class/gold/pdb";
+        assertThat(get(clients, delay + "?revision=1").toString()).contains("150");
+        assertThat(clients.rest("POST", "/api/v1/transactions/" + (newest - 1) + "/rollback", "", "")
+                        .status())
+                .isEqualTo(200);
+        assertThat(get(clients, delay).toString()).contains("150");
+    }
+
+    private void assertRecordsOfFormat2(Clients clients) throws IOException {
+        assertThat(get(clients, "/api/v1/service-accounts/ci").toString()).contains("pipeline", "reader@acme");
+        assertThat(clients.rest("PATCH", "/system/v1.0.x/system/system/workflows", "{}", "")
+                        .status())
+                .as("the stored workflow blocks no change")
+                .isEqualTo(200);
+        String instance = "/api/v1/workflow-instances/"
+                + expected("instance").required("id").asText();
+        Clients.Answer approval = clients.rest("POST", instance + "/approval", "{\"approved\": true}", "");
+        assertThat(approval.status()).as("%s", approval.body()).isBetween(200, 204);
+        await().atMost(TIMEOUT).untilAsserted(() -> get(clients, "/aether/v2.1.x/acme/traffic-class/platinum"));
+    }
+
+    /** Later releases may add members to an object. */
+    private static void assertContains(JsonNode present, JsonNode recorded, String where) {
+        if (recorded.isObject()) {
+            recorded.properties()
+                    .forEach(member -> assertContains(
+                            present.path(member.getKey()), member.getValue(), where + "/" + member.getKey()));
+        } else if (recorded.isArray()) {
+            assertThat(present).as(where).hasSameSizeAs(recorded);
+            for (int i = 0; i < recorded.size(); i++) {
+                assertContains(present.get(i), recorded.get(i), where + "/" + i);
+            }
+        } else {
+            assertThat(present.toString()).as(where).isEqualTo(recorded.toString());
+        }
+    }
+
+    private JsonNode expected(String name) throws IOException {
+        return JSON.readTree(folder.resolve("expected/" + name + ".json").toFile());
+    }
+
+    private static JsonNode get(Clients clients, String path) {
+        Clients.Answer answer = clients.rest("GET", path, "", "");
+        assertThat(answer.status()).as("%s: %s", path, answer.body()).isEqualTo(200);
+        return answer.body();
+    }
+}

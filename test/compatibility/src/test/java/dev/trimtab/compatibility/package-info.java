@@ -1,0 +1,5 @@
+/** Checks that the stored data and the interfaces of earlier releases keep working. See docs/upgrading.md. */
+@NullMarked
+package dev.trimtab.compatibility;
+
+import org.jspecify.annotations.NullMarked;
