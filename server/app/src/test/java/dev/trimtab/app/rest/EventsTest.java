@@ -237,9 +237,10 @@ final class EventsTest {
     @Test
     void clientsThatLeaveMakeRoomForOthers() throws Exception {
         List<Stream> streams = new ArrayList<>();
-        for (int i = 0; i < RestFixture.EVENT_READERS_MAX; i++) {
-            streams.add(open(i % 2 == 0 ? "reader" : "admin"));
+        for (String user : List.of("reader", "reader", "admin", "writer")) {
+            streams.add(open(user));
         }
+        assertThat(streams).hasSize(RestFixture.EVENT_READERS_MAX).allMatch(one -> one.response.statusCode() == 200);
 
         RestFixture.Answer refused = rest.get(URL);
         streams.forEach(Stream::close);

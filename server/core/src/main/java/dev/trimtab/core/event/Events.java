@@ -19,13 +19,15 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Gives readers of events, a bounded number at a time. Thread-safe. */
 public final class Events {
     private static final Duration RETRY = Duration.ofSeconds(10);
+    /** The last quarter of the readers is for subjects that have fewer than so many. */
+    private static final int RESERVED_EACH = 2;
 
     private final EventSources sources;
     private final int readersMax;
     /** For each reader that is open the subject that reads; guarded by itself. */
     private final Multiset<String> open = HashMultiset.create();
 
-    /** @param readersMax most readers at a time; one subject can have half of them, so that others get some too */
+    /** @param readersMax most readers at a time; a subject gets another one only while it has fewer than are free */
     public Events(
             ConfigStore store,
             History history,
@@ -51,9 +53,11 @@ public final class Events {
             if (open.size() >= readersMax) {
                 throw full("the server has " + readersMax + " readers of events and takes no more");
             }
-            int ownMax = (readersMax + 1) / 2;
-            if (open.count(subject) >= ownMax) {
-                throw full("you have " + ownMax + " readers of events, and more are not allowed; close one first");
+            int own = open.count(subject);
+            int free = readersMax - open.size();
+            if (own >= free || (own >= RESERVED_EACH && free <= readersMax / 4)) {
+                throw full("you have " + own + " readers of events, and the " + free
+                        + " that are free are kept for others; close one first");
             }
             open.add(subject);
         }

@@ -6,7 +6,9 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,19 +17,40 @@ import java.util.TreeMap;
 final class Records {
     static final int KEY_CHARS_MAX = 500;
     static final int VALUE_BYTES_MAX = 1 << 20;
-    /** Of all values together: they are on the heap, and in each snapshot. */
-    static final long BYTES_MAX = 64L << 20;
+
+    /** Each kind of record has its own quota, so that none can take the room of another. All are on the heap, and in each snapshot. */
+    enum Quota {
+        CHANGE_SETS("change-sets/", "change sets", 32),
+        WORKFLOWS("workflows/", "workflow instances", 64),
+        OTHERS("", "accounts, sessions and other records", 64);
+
+        private final String prefix;
+        private final String what;
+        private final long bytesMax;
+
+        Quota(String prefix, String what, long mebibytes) {
+            this.prefix = prefix;
+            this.what = what;
+            this.bytesMax = mebibytes << 20;
+        }
+
+        static Quota of(String key) {
+            return key.startsWith(CHANGE_SETS.prefix)
+                    ? CHANGE_SETS
+                    : key.startsWith(WORKFLOWS.prefix) ? WORKFLOWS : OTHERS;
+        }
+    }
 
     private final NavigableMap<String, StoredRecord> records = new TreeMap<>();
+    private final Map<Quota, Long> bytes = new EnumMap<>(Quota.class);
     private long version;
-    private long bytes;
 
     /**
      * Refuses changes that are too large. Asked before they are proposed, never while the log is applied: a later server may have
-     * other bounds and must come to the same state. Several writers at a time may therefore exceed the bound of all values a little.
+     * other bounds and must come to the same state. Several writers at a time may therefore exceed a quota a little.
      */
     void checkBounds(List<RecordChange> changes) {
-        long more = 0;
+        Map<Quota, Long> growth = new EnumMap<>(Quota.class);
         for (RecordChange change : changes) {
             int size = change.value().map(value -> value.length).orElse(0);
             if (change.key().length() > KEY_CHARS_MAX || size > VALUE_BYTES_MAX) {
@@ -38,15 +61,19 @@ final class Records {
                                         + change.key().length())
                         .asException();
             }
-            more += size
-                    - find(change.key()).map(record -> record.value().length).orElse(0);
+            long before =
+                    find(change.key()).map(record -> record.value().length).orElse(0);
+            growth.merge(Quota.of(change.key()), size - before, Long::sum);
         }
-        if (more > 0 && bytes + more > BYTES_MAX) {
-            throw new Failure.Throttled(
-                            "the store has no room for more records: at most " + BYTES_MAX + " bytes together",
-                            Duration.ofMinutes(1))
-                    .asException();
-        }
+        growth.forEach((quota, more) -> {
+            if (more > 0 && bytes.getOrDefault(quota, 0L) + more > quota.bytesMax) {
+                throw new Failure.Throttled(
+                                "the store has no room for more " + quota.what + ": at most " + quota.bytesMax
+                                        + " bytes together",
+                                Duration.ofMinutes(1))
+                        .asException();
+            }
+        });
     }
 
     /** The first record that is not as a change wants it. */
@@ -70,12 +97,14 @@ final class Records {
     private void put(StoredRecord record) {
         remove(record.key());
         records.put(record.key(), record);
-        bytes += record.value().length;
+        bytes.merge(Quota.of(record.key()), (long) record.value().length, Long::sum);
     }
 
     private void remove(String key) {
         StoredRecord before = records.remove(key);
-        bytes -= before == null ? 0 : before.value().length;
+        if (before != null) {
+            bytes.merge(Quota.of(key), (long) -before.value().length, Long::sum);
+        }
     }
 
     Optional<StoredRecord> find(String key) {

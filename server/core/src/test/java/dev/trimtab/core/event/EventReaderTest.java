@@ -28,9 +28,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -326,6 +329,24 @@ final class EventReaderTest {
             second.close();
             open(GUEST).close();
         }
+    }
+
+    @Test
+    void aFewUsersCannotTakeAllReaders() {
+        var history = new History(server.store(), server.models(), EventReaderTest::access);
+        var reads = new ReadService(server.targets(), EventReaderTest::access);
+        events = new Events(server.store(), history, reads, server.targets(), server.models(), changeSets, 40);
+        List<EventReader> readers = new ArrayList<>();
+        Map<String, Integer> shares = new TreeMap<>(Map.of("a", 20, "b", 10, "c", 2, "d", 2));
+
+        shares.forEach((name, share) -> {
+            var user = new Principal(name, Set.of(), "password");
+            IntStream.range(0, share).forEach(_ -> readers.add(open(user)));
+            assertThrottled(user, "are kept for others");
+        });
+
+        open(GUEST).close();
+        readers.forEach(EventReader::close);
     }
 
     private void assertThrottled(Principal reader, String reason) {
