@@ -6,6 +6,7 @@ import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -62,6 +63,13 @@ final class WorkflowsCommand implements Callable<Integer> {
                     triggers.isEmpty() ? "request" : triggers,
                     Plain.of(workflow.path("title"))));
         }
-        return table.lines();
+        List<String> lines = new ArrayList<>(table.lines());
+        for (JsonNode workflow : workflows) {
+            for (JsonNode warning : workflow.path("warnings")) {
+                lines.add("warning: " + Plain.of(workflow.path("name")) + " " + Plain.of(workflow.path("version"))
+                        + ", " + Plain.of(warning));
+            }
+        }
+        return lines;
     }
 }

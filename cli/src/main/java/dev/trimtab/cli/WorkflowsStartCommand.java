@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,6 +42,12 @@ final class WorkflowsStartCommand implements Callable<Integer> {
             description = "only shows the transactions that it would make; ends with 0 only if it would be completed")
     private boolean dryRun;
 
+    @Option(
+            names = "--idempotency-key",
+            paramLabel = "KEY",
+            description = "the key of an earlier try: if that one has started an instance, no second one is started")
+    private String idempotencyKey = "";
+
     @Mixin
     private final WorkflowWait wait = new WorkflowWait();
 
@@ -64,7 +71,9 @@ final class WorkflowsStartCommand implements Callable<Integer> {
                 output.print(plan, () -> plan(plan));
                 return WorkflowWait.verdict(plan);
             }
-            JsonNode instance = wait.until(api.send(request).body(), api);
+            String key = idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey;
+            JsonNode instance =
+                    wait.until(api.send(request.header("Idempotency-Key", key)).body(), api);
             output.print(instance, () -> WorkflowsShowCommand.details(instance));
             return wait.exitCode(instance);
         }

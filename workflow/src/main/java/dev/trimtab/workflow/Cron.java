@@ -2,8 +2,11 @@ package dev.trimtab.workflow;
 
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,11 +75,44 @@ record Cron(
                 + " to " + most + ", such as 1-5 or */10");
     }
 
-    /** The first time after another one; empty if none comes. */
-    Optional<Instant> next(Instant after) {
-        LocalDateTime time = LocalDateTime.ofInstant(after, ZoneOffset.UTC)
-                .truncatedTo(ChronoUnit.MINUTES)
-                .plusMinutes(1);
+    /**
+     * The first time after another one; empty if none comes.
+     *
+     * <p>When clocks change, a schedule for every hour follows the clock. Any other one runs once: a time that is skipped runs when the
+     * clocks have jumped, and a time that comes twice runs the first time.
+     */
+    Optional<Instant> next(Instant after, ZoneId zone) {
+        ZoneRules rules = zone.getRules();
+        if (hours.size() == 24) {
+            return nextByClock(after, rules);
+        }
+        Optional<LocalDateTime> local = next(LocalDateTime.ofInstant(after, zone));
+        while (local.isPresent()) {
+            ZoneOffsetTransition change = rules.getTransition(local.get());
+            Instant time = change != null && change.isGap()
+                    ? change.getInstant()
+                    : local.get().atZone(zone).toInstant();
+            if (time.isAfter(after)) {
+                return Optional.of(time);
+            }
+            local = next(local.get());
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Instant> nextByClock(Instant after, ZoneRules rules) {
+        Instant from = after.plusNanos(1);
+        ZoneOffset offset = rules.getOffset(from);
+        ZoneOffsetTransition change = rules.nextTransition(from);
+        return next(LocalDateTime.ofInstant(after, offset))
+                .map(local -> local.toInstant(offset))
+                .flatMap(time -> change == null || time.isBefore(change.getInstant())
+                        ? Optional.of(time)
+                        : nextByClock(change.getInstant().minusNanos(1), rules));
+    }
+
+    private Optional<LocalDateTime> next(LocalDateTime after) {
+        LocalDateTime time = after.truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
         LocalDateTime end = time.plusYears(YEARS_MAX);
         while (time.isBefore(end)) {
             if (!months.contains(time.getMonthValue())) {
@@ -88,7 +124,7 @@ record Cron(
             } else if (!minutes.contains(time.getMinute())) {
                 time = time.plusMinutes(1);
             } else {
-                return Optional.of(time.toInstant(ZoneOffset.UTC));
+                return Optional.of(time);
             }
         }
         return Optional.empty();

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A workflow as its author wrote it, checked. Immutable and thread-safe. */
@@ -11,9 +13,14 @@ public final class Definition {
     /** Most characters of the text of a definition. */
     public static final int CHARS_MAX = 100_000;
 
+    /** No larger input fits into a record of the store. */
+    private static final int INPUT_CHARS_MAX = 1 << 20;
+
     private final Document document;
     private final Map<String, List<Task>> lists;
     private final List<Named> places;
+    private final Source source;
+    private volatile @Nullable Definition inOtherDialect;
 
     /**
      * What a definition says of itself.
@@ -43,7 +50,22 @@ public final class Definition {
      */
     public record Named(int line, @Nullable String target, String path) {}
 
-    Definition(Document document, Map<String, List<Task>> lists, List<Named> places) {
+    /**
+     * The text of a definition, and what was noticed while it was read.
+     *
+     * @param variables that its expressions use; an instance stores only what these need
+     * @param namesTimeMembers whether {@code $workflow.startedAt} is an object rather than a text
+     */
+    record Source(
+            String text,
+            JsonNode json,
+            Dialect dialect,
+            Set<String> variables,
+            boolean namesTimeMembers,
+            List<Fault> warnings) {}
+
+    Definition(Document document, Map<String, List<Task>> lists, List<Named> places, Source source) {
+        this.source = source;
         this.document = document;
         this.lists = Map.copyOf(lists);
         this.places = List.copyOf(places);
@@ -55,7 +77,55 @@ public final class Definition {
      * @throws FaultyDefinitionException with everything that is wrong, each with its line
      */
     public static Definition parse(String yaml) throws FaultyDefinitionException {
-        return DefinitionReader.read(yaml);
+        return DefinitionReader.readNew(yaml);
+    }
+
+    /** Reads a definition that was accepted earlier; what would refuse it today is in {@link #warnings}. */
+    public static Definition load(String yaml) throws FaultyDefinitionException {
+        try {
+            return DefinitionReader.readStored(yaml, Dialect.STANDARD);
+        } catch (FaultyDefinitionException e) { // such as a block of text that only looks like an expression
+            Definition original = DefinitionReader.readStored(yaml, Dialect.ORIGINAL);
+            Source read = original.source;
+            var source = new Source(yaml, read.json(), read.dialect(), read.variables(), false, e.faults());
+            return new Definition(original.document, original.lists, original.places, source);
+        }
+    }
+
+    /** Why the same text would be refused as a new definition. */
+    public List<Fault> warnings() {
+        return source.warnings();
+    }
+
+    /** The same text as it runs in a dialect. */
+    public Definition in(Dialect dialect) {
+        if (dialect == dialect()) {
+            return this;
+        }
+        Definition other = inOtherDialect;
+        if (other == null) {
+            try {
+                other = DefinitionReader.readStored(source.text(), dialect);
+            } catch (FaultyDefinitionException e) {
+                throw new IllegalStateException(name() + " has never run in the dialect " + dialect, e);
+            }
+            inOtherDialect = other;
+        }
+        return other;
+    }
+
+    /** The dialect of new instances. */
+    public Dialect dialect() {
+        return source.dialect();
+    }
+
+    Source source() {
+        return source;
+    }
+
+    /** Whether a variable that only the standard dialect has must be provided. */
+    boolean needs(String variable) {
+        return dialect() == Dialect.STANDARD && source.variables().contains(variable);
     }
 
     public String name() {
@@ -85,6 +155,10 @@ public final class Definition {
      * @throws ProblemException that says all that is wrong with it
      */
     public void requireInput(JsonNode input) throws ProblemException {
+        Optional<String> excess = JsonSize.excess(input, INPUT_CHARS_MAX);
+        if (excess.isPresent()) {
+            throw new ProblemException(Problem.validation("the input has " + excess.get()));
+        }
         document.form().require(input);
     }
 

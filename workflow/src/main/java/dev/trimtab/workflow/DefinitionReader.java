@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a definition says beside its tasks. */
@@ -15,23 +16,43 @@ final class DefinitionReader {
     private static final String NAME = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
     private static final String VERSION = "(0|[1-9]\\d{0,8})\\.(0|[1-9]\\d{0,8})\\.(0|[1-9]\\d{0,8})";
 
-    private final Faults faults = new Faults();
-    private final TaskReader tasks = new TaskReader(faults);
+    private static final Pattern TIME_MEMBER = Pattern.compile("\\b(iso8601|epoch)\\b");
+    private static final List<String> OF_INSTANCE = List.of("workflow", "runtime");
 
-    static Definition read(String yaml) throws FaultyDefinitionException {
+    private final Faults faults;
+    private final TaskReader tasks;
+
+    private DefinitionReader(Dialect dialect) {
+        this.faults = new Faults(dialect);
+        this.tasks = new TaskReader(faults);
+    }
+
+    static Definition readNew(String yaml) throws FaultyDefinitionException {
+        return new DefinitionReader(Dialect.STANDARD).read(yaml, true);
+    }
+
+    static Definition readStored(String yaml, Dialect dialect) throws FaultyDefinitionException {
+        return new DefinitionReader(dialect).read(yaml, false);
+    }
+
+    private Definition read(String yaml, boolean isNew) throws FaultyDefinitionException {
         if (yaml.length() > Definition.CHARS_MAX) {
             throw new FaultyDefinitionException(
                     List.of(new Fault(1, "a definition has at most " + Definition.CHARS_MAX + " characters")));
         }
-        return new DefinitionReader().definition(Yaml.read(yaml));
-    }
-
-    private Definition definition(Yaml root) throws FaultyDefinitionException {
+        Yaml root = Yaml.read(yaml);
         faults.allow(root, Set.of("document", "input", "do", "output", "schedule"), "a workflow");
         Definition.Document document = document(root);
-        tasks.list(faults.require(root, "do"), DO);
-        faults.failIfAny();
-        return new Definition(document, tasks.lists(), tasks.places());
+        tasks.outermost(faults.require(root, "do"), DO);
+        faults.failIfAny(isNew);
+        var source = new Definition.Source(
+                yaml,
+                root.json(),
+                faults.dialect(),
+                Set.copyOf(faults.used()),
+                TIME_MEMBER.matcher(yaml).find(),
+                faults.warnings());
+        return new Definition(document, tasks.lists(), tasks.places(), source);
     }
 
     private Definition.Document document(Yaml root) {
@@ -61,10 +82,11 @@ final class DefinitionReader {
                         .map(schema -> InputForm.of(schema, faults))
                         .orElse(InputForm.ANY),
                 root.member("input")
-                        .map(input -> part(input, Set.of("from", "schema"), "from"))
+                        .map(input -> faults.with(OF_INSTANCE, () -> part(input, Set.of("from", "schema"), "from")))
                         .orElse(Template.SAME),
                 root.member("output")
-                        .map(output -> part(output, Set.of("as"), "as"))
+                        .map(output -> faults.with(
+                                List.of("workflow", "runtime", "context"), () -> part(output, Set.of("as"), "as")))
                         .orElse(Template.SAME),
                 root.member("schedule").map(this::triggers).orElse(List.of()),
                 root.member("schedule").map(this::timetable).orElse(null));
@@ -107,7 +129,7 @@ final class DefinitionReader {
             for (String name : List.of("target", "path")) {
                 filter.member("with")
                         .flatMap(with -> with.member(name))
-                        .filter(value -> value.text().filter(Query::isMarked).isPresent())
+                        .filter(faults::isExpression)
                         .ifPresent(value -> faults.add(value, "the '" + name + "' of a trigger is no expression"));
             }
         }
@@ -130,7 +152,7 @@ final class DefinitionReader {
     }
 
     private Timetable every(Yaml every) {
-        Duration duration = tasks.duration(every);
+        Duration duration = faults.duration(every);
         if (duration.compareTo(Duration.ofSeconds(1)) < 0) {
             faults.add(every, "'every' is at least a second");
         }

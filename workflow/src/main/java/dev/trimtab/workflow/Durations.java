@@ -18,10 +18,10 @@ final class Durations {
     private Durations() {}
 
     /** @throws IllegalArgumentException with what is wrong */
-    static Duration parse(JsonNode value) {
+    static Duration parse(JsonNode value, Dialect dialect) {
         Duration duration;
         try {
-            duration = value.isObject() ? sum(value) : Duration.parse(value.asText());
+            duration = value.isObject() ? sum(value, dialect) : Duration.parse(value.asText());
         } catch (DateTimeParseException | ArithmeticException e) {
             throw new IllegalArgumentException(wrong(value), e);
         }
@@ -31,7 +31,7 @@ final class Durations {
         return duration;
     }
 
-    private static Duration sum(JsonNode value) {
+    private static Duration sum(JsonNode value, Dialect dialect) {
         Duration sum = Duration.ZERO;
         for (var part : value.properties()) {
             Duration unit = UNITS.get(part.getKey());
@@ -39,6 +39,10 @@ final class Durations {
                 throw new IllegalArgumentException(wrong(value));
             }
             sum = sum.plus(unit.multipliedBy(part.getValue().longValue()));
+            if (dialect == Dialect.STANDARD) {
+                double fraction = part.getValue().doubleValue() % 1;
+                sum = sum.plusNanos(Math.round(fraction * unit.toNanos()));
+            }
         }
         return sum;
     }

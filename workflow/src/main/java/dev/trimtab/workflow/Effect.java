@@ -75,8 +75,12 @@ public sealed interface Effect {
         }
     }
 
-    /** Somebody's yes; the answer is {@code {by, comment}}. */
-    record Approval(String group, String question, Instant until) implements Effect {}
+    /**
+     * Somebody's yes; the answer is {@code {by, comment}}.
+     *
+     * @param excludesRequester whether the person on whose behalf the instance acts may not approve
+     */
+    record Approval(String group, String question, Instant until, boolean excludesRequester) implements Effect {}
 
     /**
      * A request to another system.

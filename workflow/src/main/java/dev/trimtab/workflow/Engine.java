@@ -1,12 +1,12 @@
 package dev.trimtab.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +25,7 @@ public final class Engine {
      * @param by on whose behalf it acts
      * @param settings of the workflow
      */
-    public record Facts(String id, Instant started, String by, JsonNode settings) {
-        Map<String, JsonNode> variables(Definition definition) {
-            JsonNode workflow = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("id", id)
-                    .put("name", definition.name())
-                    .put("version", definition.version())
-                    .put("startedAt", started.toString())
-                    .put("by", by);
-            return Map.of("workflow", workflow, "settings", settings);
-        }
-    }
+    public record Facts(String id, Instant started, String by, JsonNode settings) {}
 
     public Engine(Definition definition, Facts facts) {
         this.definition = definition;
@@ -49,14 +38,18 @@ public final class Engine {
 
     public State start(JsonNode input) {
         JsonNode none = NullNode.getInstance();
-        List<State.Frame> first = List.of(new State.Frame(DefinitionReader.DO, 0, input, Map.of(), null, 0));
+        List<State.Frame> first = List.of(new State.Frame(DefinitionReader.DO, 0, input, Map.of(), null, 0, null));
         var state =
                 new State(State.Status.RUNNING, input, first, input, none, null, List.of(), false, List.of(), 0, null);
-        return progress(state, facts.started()).begin();
+        return next(state, facts.started(), Progress::begin);
     }
 
     private Progress progress(State state, Instant now) {
-        return new Progress(definition, facts.variables(definition), state, now);
+        return new Progress(definition, facts, state, now);
+    }
+
+    private State next(State state, Instant now, Function<Progress, State> transition) {
+        return Budget.limit(() -> transition.apply(progress(state, now)));
     }
 
     /**
@@ -107,22 +100,43 @@ public final class Engine {
 
     /** Goes on after the pending effect. */
     public State answer(State state, Answer answer, Instant now) {
-        return progress(state, now).answer(answer);
+        return next(state, now, progress -> progress.answer(answer));
     }
 
     /** Goes on after the pending effect has failed. */
     public State refuse(State state, Problem problem, Instant now) {
-        return progress(state, now).refuse(problem);
+        return next(state, now, progress -> progress.refuse(problem));
+    }
+
+    /**
+     * Fails an instance where it stands, without evaluating anything: no {@code catch} is tried and nothing is undone. A step that may have
+     * had its effect stays pending, so that {@link #retry} goes on with it and does not do it twice.
+     */
+    public static State abort(State state, Problem problem) {
+        State.Pending pending = state.pending();
+        boolean isUnderWay = pending != null && (pending.made() || pending.effect() instanceof Effect.Request);
+        return new State(
+                State.Status.FAILED,
+                state.input(),
+                state.frames(),
+                state.data(),
+                state.context(),
+                isUnderWay ? pending : null,
+                state.undos(),
+                state.undoing(),
+                state.steps(),
+                state.count(),
+                problem);
     }
 
     /** Does the step again at which an instance has failed; in a {@code try} with {@code retry}, all of its tasks. */
     public State retry(State state, Instant now) {
-        return progress(state, now).retry();
+        return next(state, now, Progress::retry);
     }
 
     /** Goes on behind the step at which an instance has failed, or waits; the step hands on what it got. */
     public State skip(State state, String reason, Instant now) {
-        return progress(state, now).skip(reason);
+        return next(state, now, progress -> progress.skip(reason));
     }
 
     /**
@@ -131,16 +145,16 @@ public final class Engine {
      * @param undo whether to undo its steps first
      */
     public State cancel(State state, Problem reason, boolean undo, Instant now) {
-        return progress(state, now).cancel(reason, undo);
+        return next(state, now, progress -> progress.cancel(reason, undo));
     }
 
     /** Whether the pending condition holds for what is at one of its places now; null stands for nothing. */
     public boolean holds(State state, EventFilter.Place place, JsonNode value) throws ProblemException {
-        return progress(state, facts.started()).holds(place, value);
+        return Budget.limit(() -> progress(state, facts.started()).holds(place, value));
     }
 
     /** Whether one of the pending filters, the one with {@code index}, accepts an event. */
     public boolean accepts(State state, int index, JsonNode event) {
-        return progress(state, facts.started()).accepts(index, event);
+        return Budget.limit(() -> progress(state, facts.started()).accepts(index, event));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +28,7 @@ final class Functions {
             "trimtab.require",
             Set.of("transaction", "outcome", "target", "path", "places", "condition", "within", "steady-for"),
             "trimtab.approve",
-            Set.of("group", "question", "within"),
+            Set.of("group", "question", "within", "exclude-requester"),
             "http",
             Set.of("method", "endpoint", "headers", "body", "query", "output"));
 
@@ -44,7 +45,13 @@ final class Functions {
             return;
         }
         faults.allow(with, known, "a call of " + function);
-        with.member("endpoint").ifPresent(endpoint -> faults.allow(endpoint, Set.of("uri"), "an endpoint"));
+        with.member("endpoint")
+                .filter(Yaml::isObject)
+                .ifPresent(endpoint -> faults.allow(endpoint, Set.of("uri"), "an endpoint"));
+        faults.requireOneOf(with, "content", List.of("config", "state", "all"));
+        faults.requireOneOf(with, "outcome", List.of("applied"));
+        faults.requireOneOf(with, "output", List.of("content", "raw", "response"));
+        faults.requireOneOf(with, "exclude-requester", List.of("true", "false"));
         switch (function) {
             case "trimtab.get" -> List.of("target", "path").forEach(one -> faults.require(with, one));
             case "trimtab.set" ->
@@ -59,7 +66,8 @@ final class Functions {
                     if (with.member("places").isEmpty()) {
                         List.of("target", "path").forEach(one -> faults.require(with, one));
                     }
-                    with.member("condition").ifPresent(faults::query);
+                } else {
+                    faults.allowForNew(with, Set.of("transaction", "outcome", "within"), "a wait for a transaction");
                 }
             }
             case "trimtab.approve" -> {
@@ -73,6 +81,8 @@ final class Functions {
     private static void checkOperation(Yaml operation, Faults faults) {
         List<String> kinds =
                 OPERATIONS.stream().filter(operation.members()::containsKey).toList();
+        faults.allowForNew(
+                operation, Set.of("target", "value", "create", "update", "replace", "delete"), "an operation");
         faults.require(operation, "target");
         if (kinds.size() != 1) {
             faults.add(operation, "an operation has one of " + OPERATIONS + ", not " + kinds);
@@ -87,8 +97,46 @@ final class Functions {
         }
     }
 
+    /** The arguments of a call, ready to be evaluated. */
+    static Template arguments(Yaml with, Faults faults) {
+        Map<String, Template> arguments = new LinkedHashMap<>();
+        with.members()
+                .forEach((name, value) -> arguments.put(
+                        name,
+                        switch (name) {
+                            case "endpoint" -> endpoint(value, faults);
+                            case "condition" ->
+                                with.members().containsKey("transaction")
+                                        ? faults.template(value)
+                                        : condition(value, faults);
+                            default -> faults.template(value);
+                        }));
+        return new Template.Members(arguments);
+    }
+
+    private static Template endpoint(Yaml endpoint, Faults faults) {
+        Yaml uri = endpoint.member("uri").orElse(endpoint);
+        if (faults.dialect() == Dialect.ORIGINAL || uri.text().isEmpty() || faults.isExpression(uri)) {
+            return faults.template(endpoint);
+        }
+        var template = new UriTemplate(uri.text().get().strip());
+        if (!template.isSimple()) {
+            faults.addForNew(uri, "a URI template has only simple variables, such as {site}; use ${ ... } for more");
+        }
+        return template;
+    }
+
+    private static Template condition(Yaml condition, Faults faults) {
+        Query query = faults.with(List.of("place"), () -> faults.query(condition));
+        if (!faults.isExpression(condition)) {
+            return new Template.Literal(condition.json());
+        }
+        faults.used().addAll(List.of("context", "task")); // a computed condition may use them
+        return faults.dialect() == Dialect.ORIGINAL ? new Template.Computed(query) : new Template.Condition(query);
+    }
+
     /** What a call has to do. */
-    static Effect effect(String function, JsonNode with, Instant now) throws ProblemException {
+    static Effect effect(String function, JsonNode with, Instant now, Dialect dialect) throws ProblemException {
         try {
             return switch (function) {
                 case "trimtab.get" ->
@@ -103,9 +151,13 @@ final class Functions {
                             with.path("comment").asText(""),
                             0);
                 case "trimtab.undo" -> undo(with);
-                case "trimtab.require" -> requirement(with, now);
+                case "trimtab.require" -> requirement(with, now, dialect);
                 case "trimtab.approve" ->
-                    new Effect.Approval(text(with, "group"), text(with, "question"), now.plus(time(with, "within")));
+                    new Effect.Approval(
+                            text(with, "group"),
+                            text(with, "question"),
+                            now.plus(time(with, "within", dialect)),
+                            flag(with, "exclude-requester"));
                 default -> request(with);
             };
         } catch (IllegalArgumentException e) {
@@ -121,13 +173,22 @@ final class Functions {
         return value.asText();
     }
 
+    /** False if it is left out. Settings are texts, so those count too. */
+    private static boolean flag(JsonNode with, String name) {
+        String value = with.has(name) ? with.path(name).asText() : "false";
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new IllegalArgumentException("'" + name + "' is neither true nor false but " + with.path(name));
+        }
+        return value.equals("true");
+    }
+
     /** An argument that can be left out. */
     private static JsonNode object(JsonNode with, String name) {
         return with.has(name) ? with.path(name) : JsonNodeFactory.instance.objectNode();
     }
 
-    private static Duration time(JsonNode with, String name) {
-        return with.has(name) ? Durations.parse(with.path(name)) : Duration.ZERO;
+    private static Duration time(JsonNode with, String name, Dialect dialect) {
+        return with.has(name) ? Durations.parse(with.path(name), dialect) : Duration.ZERO;
     }
 
     private static List<Effect.Write> writes(JsonNode operations) {
@@ -168,10 +229,11 @@ final class Functions {
         return value.asLong();
     }
 
-    private static Effect requirement(JsonNode with, Instant now) {
-        Instant until = now.plus(time(with, "within"));
+    private static Effect requirement(JsonNode with, Instant now, Dialect dialect) {
+        Instant until = now.plus(time(with, "within", dialect));
         if (!with.has("transaction")) {
-            return new Effect.Condition(places(with), text(with, "condition"), time(with, "steady-for"), null, until);
+            return new Effect.Condition(
+                    places(with), text(with, "condition"), time(with, "steady-for", dialect), null, until);
         }
         if (!with.path("outcome").asText("applied").equals("applied")) {
             throw new IllegalArgumentException("'outcome' is not applied, which is the only one that can be required");

@@ -29,6 +29,7 @@ public record InputForm(ObjectNode schema) {
     /** Reads {@code input.schema} of a definition. */
     static InputForm of(Yaml schema, Faults faults) {
         faults.allow(schema, Set.of("format", "document"), "the schema of an input");
+        faults.requireOneOf(schema, "format", List.of("json"));
         Yaml document = faults.require(schema, "document");
         check(document, faults);
         return document.json() instanceof ObjectNode object ? new InputForm(object) : ANY;

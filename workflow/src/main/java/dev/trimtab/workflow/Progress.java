@@ -2,6 +2,7 @@ package dev.trimtab.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.trimtab.workflow.State.Frame;
 import dev.trimtab.workflow.State.Result;
 import dev.trimtab.workflow.State.Status;
@@ -9,10 +10,13 @@ import dev.trimtab.workflow.Task.Flow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One instance while it goes from one state to the next. Used once; not thread-safe. */
@@ -21,11 +25,13 @@ final class Progress {
     private static final int TASKS_MAX = 10_000;
 
     private final Definition definition;
-    private final Map<String, JsonNode> facts;
+    private final Engine.Facts facts;
+    private final JsonNode workflow;
     private final Instant now;
     private final JsonNode input;
     private final List<Frame> frames;
     private final List<State.Undo> undos;
+    private final int undosBefore;
     private final Steps steps;
     private JsonNode data;
     private JsonNode context;
@@ -34,13 +40,15 @@ final class Progress {
     private State.@Nullable Pending pending;
     private @Nullable Problem problem;
 
-    Progress(Definition definition, Map<String, JsonNode> facts, State state, Instant now) {
+    Progress(Definition definition, Engine.Facts facts, State state, Instant now) {
         this.definition = definition;
         this.facts = facts;
+        this.workflow = Descriptors.workflow(definition, facts, state.input());
         this.now = now;
         this.input = state.input();
         this.frames = new ArrayList<>(state.frames());
         this.undos = new ArrayList<>(state.undos());
+        this.undosBefore = undos.size();
         this.data = state.data();
         this.context = state.context();
         this.status = state.status();
@@ -53,6 +61,9 @@ final class Progress {
     State begin() {
         try {
             data = definition.document().input().of(data(input));
+            if (definition.needs("context")) {
+                context = data;
+            }
         } catch (ProblemException e) {
             fail(e.problem());
         }
@@ -70,9 +81,39 @@ final class Progress {
             } else {
                 begin(present());
             }
+            refundGarbage();
         }
-        return new State(
+        var next = new State(
                 status, input, frames, data, context, pending, undos, undoing, steps.newest(), steps.count(), problem);
+        return status == Status.RUNNING && undos.size() > undosBefore && areUndosTooLarge()
+                ? Engine.abort(next, Problem.standard("runtime", 507, "too much is noted for undoing the steps"))
+                : next;
+    }
+
+    /** An instance that only reads is not stored, so the limit of stored instances does not stop it. */
+    private boolean areUndosTooLarge() {
+        long chars = 0;
+        for (int i = 0; i < undos.size() && chars <= JsonSize.CHARS_MAX; i++) {
+            chars += JsonSize.of(undos.get(i).input()).chars();
+        }
+        return chars > JsonSize.CHARS_MAX;
+    }
+
+    /** Tells the budget how much of what the tasks have created is still in use. */
+    private void refundGarbage() {
+        Budget budget = Budget.present();
+        if (budget.isFilling()) {
+            Set<JsonNode> live = Collections.newSetFromMap(new IdentityHashMap<>());
+            live.addAll(List.of(data, context));
+            undos.forEach(undo -> live.add(undo.input()));
+            for (Frame frame : frames) {
+                live.add(frame.input());
+                live.add(Objects.requireNonNullElse(frame.items(), data));
+                live.add(frame.begun() == null ? data : frame.begun().input());
+            }
+            budget.keepAtMost(
+                    live.stream().mapToLong(value -> JsonSize.of(value).bytes()).sum());
+        }
     }
 
     private Frame top() {
@@ -100,22 +141,68 @@ final class Progress {
     }
 
     private Query.Data data(JsonNode in, Map<String, JsonNode> more) {
-        Map<String, JsonNode> variables = new HashMap<>(facts);
+        Map<String, JsonNode> variables = new HashMap<>();
+        variables.put("workflow", workflow);
+        variables.put("settings", facts.settings());
+        variables.put("runtime", Descriptors.RUNTIME);
         variables.put("context", context);
-        frames.forEach(frame -> variables.putAll(frame.variables()));
         variables.putAll(more);
+        frames.forEach(frame -> variables.putAll(frame.variables()));
         return new Query.Data(in, variables);
+    }
+
+    /** What the expressions of the present task see before it has its input. */
+    private Query.Data beforeInput() {
+        return data(data, ofTask(top(), null));
+    }
+
+    /** What the expressions in the body of the present task see. */
+    private Query.Data inTask(JsonNode in, JsonNode taskInput) {
+        return inTask(top(), in, taskInput);
+    }
+
+    private Query.Data inTask(Frame frame, JsonNode in, JsonNode taskInput) {
+        Map<String, JsonNode> variables = ofTask(frame, null);
+        if (definition.dialect() == Dialect.STANDARD) {
+            variables.put("input", taskInput);
+        }
+        return data(in, variables);
+    }
+
+    /** What is seen behind the body of the present task. */
+    private Query.Data afterTask(JsonNode in, JsonNode taskInput, JsonNode rawOutput) {
+        return data(in, ofTask(top(), rawOutput)).with("input", taskInput);
+    }
+
+    private Map<String, JsonNode> ofTask(Frame frame, @Nullable JsonNode rawOutput) {
+        Map<String, JsonNode> variables = new HashMap<>();
+        if (frame.begun() != null) {
+            variables.put("task", Descriptors.task(task(frame).head(), frame.begun(), rawOutput));
+        }
+        return variables;
+    }
+
+    /** Notes how the present task begins, if anything will ask. */
+    private void noteBeginning(JsonNode rawInput) {
+        if (definition.needs("task")) {
+            frames.add(frames.removeLast().with(new State.Begun(now, rawInput)));
+        } else if (present() instanceof Task.Attempt attempt
+                && attempt.retry() != null
+                && attempt.retry().within() != null) {
+            frames.add(frames.removeLast().with(new State.Begun(now, NullNode.getInstance())));
+        }
     }
 
     private void begin(Task task) {
         steps.begin(task);
+        noteBeginning(data);
         try {
             Query condition = task.head().condition();
-            if (condition != null && !condition.holds(data(data))) {
+            if (condition != null && !condition.holds(beforeInput())) {
                 steps.end(Result.SKIPPED, 0, "its condition does not hold");
                 go(Flow.NEXT);
             } else {
-                enter(task, task.head().input().of(data(data)));
+                enter(task, task.head().input().of(beforeInput()));
             }
         } catch (ProblemException e) {
             fail(e.problem());
@@ -123,17 +210,14 @@ final class Progress {
     }
 
     private void enter(Task task, JsonNode in) throws ProblemException {
+        Query.Data seen = inTask(in, in);
         switch (task) {
             case Task.Assign assign ->
-                finish(
-                        assign.head(),
-                        in,
-                        assign.value().of(data(in)),
-                        assign.head().then());
-            case Task.Choose choose -> finish(choose.head(), in, in, way(choose, in));
+                finish(assign.head(), in, assign.value().of(seen), assign.head().then());
+            case Task.Choose choose -> finish(choose.head(), in, in, way(choose, seen));
             case Task.Group group -> push(group.body(), in, Map.of(), 0);
             case Task.Repeat loop -> {
-                JsonNode items = loop.in().of(data(in));
+                JsonNode items = loop.in().of(seen);
                 if (!items.isArray()) {
                     throw new ProblemException(Problem.expression("'" + loop.in() + "' gives no list but " + items));
                 }
@@ -141,27 +225,27 @@ final class Progress {
             }
             case Task.Attempt attempt -> push(attempt.body(), in, Map.of(), 0);
             case Task.Pause pause ->
-                await(new Effect.Timer(now.plus(duration(pause.time().of(data(in)))), false));
+                await(new Effect.Timer(now.plus(duration(pause.time().of(seen))), false));
             case Task.Listen listen -> {
                 List<EventFilter.Place> places = new ArrayList<>();
                 for (EventFilter event : listen.events()) {
-                    places.add(event.place(data(in)));
+                    places.add(event.place(seen));
                 }
                 await(new Effect.News(places, now.plus(listen.within())));
             }
             case Task.Call call ->
-                await(Functions.effect(call.function(), call.with().of(data(in)), now));
+                await(Functions.effect(call.function(), call.with().of(seen), now, definition.dialect()));
             case Task.Run run ->
                 await(new Effect.Child(
-                        run.workflow(), run.version(), run.input().of(data(in)), run.await()));
+                        run.workflow(), run.version(), run.input().of(seen), run.await()));
             case Task.Raise raise ->
-                throw new ProblemException(problem(raise.error().of(data(in))));
+                throw new ProblemException(problem(raise.error().of(seen)));
         }
     }
 
-    private static Duration duration(JsonNode time) throws ProblemException {
+    private Duration duration(JsonNode time) throws ProblemException {
         try {
-            return Durations.parse(time);
+            return Durations.parse(time, definition.dialect());
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.validation(String.valueOf(e.getMessage())));
         }
@@ -180,16 +264,16 @@ final class Progress {
     }
 
     private void push(String tasks, JsonNode in, Map<String, JsonNode> variables, int round) {
-        frames.add(new Frame(tasks, 0, in, variables, null, round));
+        frames.add(new Frame(tasks, 0, in, variables, null, round, null));
         data = in;
     }
 
-    private Flow way(Task.Choose choose, JsonNode in) throws ProblemException {
+    private Flow way(Task.Choose choose, Query.Data seen) throws ProblemException {
         Flow otherwise = choose.head().then();
         for (Task.Case one : choose.cases()) {
             if (one.when() == null) {
                 otherwise = one.then();
-            } else if (one.when().holds(data(in))) {
+            } else if (one.when().holds(seen)) {
                 return one.then();
             }
         }
@@ -202,8 +286,8 @@ final class Progress {
             Map<String, JsonNode> variables =
                     Map.of(loop.each(), items.get(index), loop.at(), JsonNodeFactory.instance.numberNode(index));
             JsonNode present = index == 0 ? in : data;
-            if (loop.loop() == null || loop.loop().holds(data(present, variables))) {
-                frames.add(new Frame(loop.body(), 0, in, variables, items, index));
+            if (loop.loop() == null || loop.loop().holds(inTask(present, in).with(variables))) {
+                frames.add(new Frame(loop.body(), 0, in, variables, items, index, null));
                 data = present;
                 return;
             }
@@ -253,9 +337,9 @@ final class Progress {
             throws ProblemException {
         JsonNode output = raw;
         try {
-            output = head.output().of(data(raw, Map.of("input", in)));
+            output = head.output().of(afterTask(raw, in, raw));
             if (head.export() != null) {
-                context = head.export().of(data(output, Map.of("input", in, "output", output)));
+                context = head.export().of(afterTask(output, in, raw).with("output", output));
             }
         } finally { // the step is done, and has to be undone, also if its output fails
             if (head.undoes() && !undoing && answer.result() == Result.DONE) {
@@ -316,8 +400,8 @@ final class Progress {
             Frame frame = frames.get(i);
             if (task(frames.get(i - 1)) instanceof Task.Attempt attempt
                     && frame.tasks().equals(attempt.body())
-                    && !isSpent(attempt, frame)
-                    && catches(attempt, reason)) {
+                    && !isSpent(attempt, frames.get(i - 1), frame)
+                    && catches(attempt, frames.get(i - 1), frame, reason)) {
                 frames.subList(i, frames.size()).clear();
                 recover(attempt, frame, reason);
                 return;
@@ -332,13 +416,27 @@ final class Progress {
     }
 
     /** Whether the last attempt has failed, and nothing is to be done about that: then the error goes on. */
-    private static boolean isSpent(Task.Attempt attempt, Frame failed) {
-        return attempt.retry() != null && failed.round() >= attempt.retry().attempts() && !attempt.recovers();
+    private boolean isSpent(Task.Attempt attempt, Frame owner, Frame failed) {
+        return attempt.retry() != null && nextAttempt(attempt, owner, failed) == null && !attempt.recovers();
     }
 
-    private boolean catches(Task.Attempt attempt, Problem reason) {
+    /** When the tasks of a {@code try} are done again; null if a limit is reached. */
+    private @Nullable Instant nextAttempt(Task.Attempt attempt, Frame owner, Frame failed) {
+        Task.Retry retry = attempt.retry();
+        if (retry == null || failed.round() >= retry.retries()) {
+            return null;
+        }
+        long seed = Descriptors.instance(definition, facts).toString().hashCode();
+        Instant next = now.plus(retry.delay(failed.round(), seed));
+        boolean isLate = retry.within() != null
+                && owner.begun() != null
+                && !next.isBefore(owner.begun().time().plus(retry.within()));
+        return isLate ? null : next;
+    }
+
+    private boolean catches(Task.Attempt attempt, Frame owner, Frame failed, Problem reason) {
         JsonNode error = reason.json(place());
-        Query.Data seen = data(error, Map.of(attempt.as(), error));
+        Query.Data seen = inTask(owner, error, failed.input()).with(attempt.as(), error);
         try {
             for (var wanted : attempt.filter().of(seen).properties()) {
                 String name = wanted.getKey().equals("details") ? "detail" : wanted.getKey();
@@ -360,12 +458,10 @@ final class Progress {
 
     private void recover(Task.Attempt attempt, Frame failed, Problem reason) {
         JsonNode error = reason.json(attempt.head().place());
-        Task.Retry retry = attempt.retry();
-        if (retry != null && failed.round() < retry.attempts()) {
+        Instant next = nextAttempt(attempt, top(), failed);
+        if (next != null) {
             push(attempt.body(), failed.input(), Map.of(), failed.round() + 1);
-            Duration delay = retry.delay(
-                    failed.round(), String.valueOf(facts.get("workflow")).hashCode());
-            await(new Effect.Timer(now.plus(delay), true));
+            await(new Effect.Timer(next, true));
         } else if (attempt.recovers()) {
             push(attempt.recovery(), failed.input(), Map.of(attempt.as(), error), 0);
         } else {
@@ -401,7 +497,7 @@ final class Progress {
         if (!(effect instanceof Effect.Timer timer && timer.retry())) {
             Task.Head head = present().head();
             try {
-                JsonNode in = head.input().of(data(data));
+                JsonNode in = head.input().of(beforeInput());
                 JsonNode raw = effect instanceof Effect.Timer ? in : answer.value();
                 finish(head, in, raw, head.then(), answer);
             } catch (ProblemException e) {
@@ -420,6 +516,9 @@ final class Progress {
     State retry() {
         status = Status.RUNNING;
         problem = undoing ? problem : null;
+        if (pending != null) { // it was aborted, and goes on with this step
+            return run();
+        }
         if (frames.isEmpty()) { // only the output was left to be made
             complete();
         } else if (top().next() > end(top())) {
@@ -440,6 +539,8 @@ final class Progress {
                     && attempt.retry() != null
                     && frame.tasks().equals(attempt.body())) {
                 frames.subList(i, frames.size()).clear();
+                State.Begun first = top().begun();
+                noteBeginning(first == null ? frame.input() : first.input());
                 push(attempt.body(), frame.input(), Map.of(), 0);
                 return;
             }
@@ -481,13 +582,13 @@ final class Progress {
 
     boolean holds(EventFilter.Place place, JsonNode value) throws ProblemException {
         var condition = (Effect.Condition) Objects.requireNonNull(pending).effect();
-        JsonNode in = present().head().input().of(data(data));
+        JsonNode in = present().head().input().of(beforeInput());
         try {
             JsonNode at = JsonNodeFactory.instance
                     .objectNode()
                     .put("target", place.target())
                     .put("path", place.path());
-            return Query.compile(condition.query()).holds(data(value, Map.of("input", in, "place", at)));
+            return Query.compile(condition.query()).holds(inTask(value, in).with(Map.of("input", in, "place", at)));
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.expression(String.valueOf(e.getMessage())));
         }
@@ -495,6 +596,11 @@ final class Progress {
 
     boolean accepts(int index, JsonNode event) {
         var listen = (Task.Listen) present();
-        return listen.events().get(index).accepts(event, data(event).variables());
+        try {
+            JsonNode in = definition.needs("input") ? listen.head().input().of(beforeInput()) : data;
+            return listen.events().get(index).accepts(event, inTask(event, in).variables());
+        } catch (ProblemException _) {
+            return false;
+        }
     }
 }

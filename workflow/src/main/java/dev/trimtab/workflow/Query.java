@@ -4,14 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import net.thisptr.jackson.jq.BuiltinFunctionLoader;
-import net.thisptr.jackson.jq.JsonQuery;
+import net.thisptr.jackson.jq.Expression;
 import net.thisptr.jackson.jq.Scope;
-import net.thisptr.jackson.jq.Version;
-import net.thisptr.jackson.jq.Versions;
 import net.thisptr.jackson.jq.exception.JsonQueryException;
 import net.thisptr.jackson.jq.internal.javacc.ExpressionParser;
 import net.thisptr.jackson.jq.internal.javacc.ExpressionParserConstants;
@@ -20,35 +17,31 @@ import net.thisptr.jackson.jq.internal.javacc.Token;
 /** An expression in jq. Immutable and thread-safe. */
 final class Query {
     private static final int CHARS_MAX = 4000;
-    private static final Version JQ = Versions.JQ_1_7;
-    /** What looks at the clock, at the server's environment, or at its functions. */
-    private static final Set<String> IMPURE = Set.of("now", "env", "debug", "builtins", "input", "inputs");
 
-    private static final Scope FUNCTIONS = functions();
-
-    private final JsonQuery compiled;
+    private final Expression compiled;
+    private final JqNames names;
     private final String text;
 
-    private Query(JsonQuery compiled, String text) {
-        this.compiled = compiled;
+    private Query(Expression tree, String text) {
+        this.names = JqNames.of(tree);
+        this.compiled = JqMeter.meter(tree);
         this.text = text;
     }
 
-    private static Scope functions() {
-        Scope scope = Scope.newEmptyScope();
-        BuiltinFunctionLoader.getInstance().listFunctions(JQ, scope).forEach((name, function) -> {
-            if (!IMPURE.contains(name.replaceAll("/\\d+$", ""))) {
-                scope.addFunction(name, Budget.counted(function));
-            }
-        });
-        scope.addFunction("entry/2", new PathEntry());
-        return scope;
+    /** What an expression is evaluated on: {@code .} and the variables by their names without {@code $}. */
+    record Data(JsonNode in, Map<String, JsonNode> variables) {
+        Data with(String name, JsonNode value) {
+            return with(Map.of(name, value));
+        }
+
+        Data with(Map<String, JsonNode> more) {
+            Map<String, JsonNode> all = new HashMap<>(variables);
+            all.putAll(more);
+            return new Data(in, all);
+        }
     }
 
-    /** What an expression is evaluated on: {@code .} and the variables by their names without {@code $}. */
-    record Data(JsonNode in, Map<String, JsonNode> variables) {}
-
-    /** Whether a text of a definition is an expression where texts are allowed too. */
+    /** Whether a text has the marks of an expression around it. */
     static boolean isMarked(String text) {
         return text.startsWith("${") && text.endsWith("}");
     }
@@ -65,7 +58,7 @@ final class Query {
             throw new IllegalArgumentException("an expression has at most " + CHARS_MAX + " characters");
         }
         try {
-            var compiled = JsonQuery.compile(bare, JQ);
+            Expression compiled = ExpressionParser.compile(bare, JqFunctions.JQ);
             if (definesFunction(bare)) {
                 throw new IllegalArgumentException("'def' is not supported");
             }
@@ -93,20 +86,42 @@ final class Query {
         return String.valueOf(e.getMessage()).lines().findFirst().orElse("it cannot be read");
     }
 
+    /** The variables and functions that it uses. */
+    JqNames names() {
+        return names;
+    }
+
     /** The one value that the expression gives; null if it gives none. */
     JsonNode of(Data data) throws ProblemException {
-        Scope scope = Scope.newChildScope(FUNCTIONS);
-        data.variables().forEach(scope::setValue);
-        List<JsonNode> values = new ArrayList<>();
         try {
-            Budget.limit(() -> compiled.apply(scope, data.in(), values::add));
-        } catch (JsonQueryException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            return Budget.limit(() -> evaluate(data, Budget.present()));
+        } catch (StackOverflowError _) {
+            throw failed("it recurses too deeply");
+        } catch (JsonQueryException | RuntimeException e) {
             throw failed(firstLine(e));
         }
-        if (values.size() > 1) {
-            throw failed("it gives " + values.size() + " values; put [ ] around it for a list");
+    }
+
+    private JsonNode evaluate(Data data, Budget budget) throws JsonQueryException {
+        Scope scope = JqFunctions.newScope();
+        data.variables().forEach(scope::setValue);
+        List<JsonNode> values = new ArrayList<>(1);
+        long before = budget.held();
+        budget.beginExpression();
+        try {
+            compiled.apply(scope, data.in(), value -> {
+                if (!values.isEmpty()) {
+                    throw new IllegalArgumentException("it gives several values; put [ ] around it for a list");
+                }
+                values.add(value);
+            });
+            return values.isEmpty() ? NullNode.getInstance() : values.getFirst();
+        } finally {
+            if (budget.held() > before) { // only the result stays
+                budget.keepAtMost(before
+                        + (values.isEmpty() ? 0 : JsonSize.of(values.getFirst()).bytes()));
+            }
         }
-        return values.isEmpty() ? NullNode.getInstance() : values.getFirst();
     }
 
     private ProblemException failed(String reason) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param frames the lists of tasks that it is in, the outermost first; empty when it has ended
  * @param data input of the present task; at the end, the output
  * @param context what tasks have exported
- * @param pending what it waits for; null unless it is running
+ * @param pending what it waits for; null unless it is running, or was aborted in the middle of a step
  * @param undos what undoes the steps so far, in the order of the steps
  * @param undoing whether steps are being undone
  * @param steps the newest {@value #STEPS_MAX}, the oldest first
@@ -72,6 +72,7 @@ public record State(
      * @param variables what expressions see in it beside the others
      * @param items of a loop; null elsewhere
      * @param round index of the item, or how often an attempt was made again
+     * @param begun how the present task began; null where nothing needs to know
      */
     public record Frame(
             String tasks,
@@ -79,15 +80,27 @@ public record State(
             JsonNode input,
             Map<String, JsonNode> variables,
             @Nullable JsonNode items,
-            int round) {
+            int round,
+            @Nullable Begun begun) {
         public Frame {
             variables = Map.copyOf(variables);
         }
 
         Frame at(int index) {
-            return new Frame(tasks, index, input, variables, items, round);
+            return new Frame(tasks, index, input, variables, items, round, null);
+        }
+
+        Frame with(Begun start) {
+            return new Frame(tasks, next, input, variables, items, round, start);
         }
     }
+
+    /**
+     * How a task began.
+     *
+     * @param input raw, before {@code input.from}
+     */
+    public record Begun(Instant time, JsonNode input) {}
 
     /**
      * An effect that is being waited for.

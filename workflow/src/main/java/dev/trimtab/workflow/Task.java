@@ -1,5 +1,6 @@
 package dev.trimtab.workflow;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -32,6 +33,7 @@ sealed interface Task {
      * @param place unique in the definition, such as {@code /do/0/read}
      * @param condition null where the task is always done
      * @param export what the context becomes; null if it stays
+     * @param definition the task as it is written
      * @param undoes whether the task has a list of tasks that undo it
      */
     record Head(
@@ -43,6 +45,7 @@ sealed interface Task {
             Template output,
             @Nullable Template export,
             Flow then,
+            JsonNode definition,
             boolean undoes) {
         String undo() {
             return place + "/metadata/compensate";
@@ -112,9 +115,15 @@ sealed interface Task {
      * @param shortest first delay with the least jitter
      * @param longest first delay with the most jitter
      * @param factor each delay is so many times the one before
-     * @param attempts most times that it is made again
+     * @param retries most times that it is made again
+     * @param within how long after the first attempt another one may begin; null for any time
      */
-    record Retry(Duration shortest, Duration longest, double factor, int attempts) {
+    record Retry(
+            Duration shortest,
+            Duration longest,
+            double factor,
+            int retries,
+            @Nullable Duration within) {
         private static final Duration GROWN_MAX = Duration.ofHours(1);
 
         /**

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.workflow.Task.Flow;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the tasks of a definition. */
 final class TaskReader {
@@ -24,6 +24,8 @@ final class TaskReader {
             "call", Set.of("with"));
 
     private static final int TASKS_MAX = 500;
+    private static final List<String> VARIABLES = List.of("settings", "workflow", "runtime", "context", "task");
+    private static final List<String> INPUT = List.of("input");
 
     private final Faults faults;
     private final Map<String, List<Task>> lists = new HashMap<>();
@@ -43,7 +45,21 @@ final class TaskReader {
         return places;
     }
 
-    void list(Yaml list, String place) {
+    /** Reads a list of tasks that runs within no other task. */
+    void outermost(Yaml list, String place) {
+        lists.put(place, faults.only(VARIABLES, () -> tasks(list, place)));
+    }
+
+    /** Reads a list of tasks whose expressions have more variables. */
+    private void list(Yaml list, String place, List<String> variables) {
+        lists.put(place, faults.with(variables, () -> tasks(list, place)));
+    }
+
+    private void list(Yaml list, String place) {
+        list(list, place, List.of());
+    }
+
+    private List<Task> tasks(Yaml list, String place) {
         if (!list.isList() || list.items().isEmpty()) {
             faults.add(list, "this is no list of tasks");
         }
@@ -57,8 +73,8 @@ final class TaskReader {
             task(entry.getKey(), entry.getValue(), place + "/" + tasks.size() + "/" + escaped(entry.getKey()))
                     .ifPresent(tasks::add);
         }
-        lists.put(place, List.copyOf(tasks));
         new Reachability(faults, tasks).check(list);
+        return List.copyOf(tasks);
     }
 
     /** As in a JSON pointer. */
@@ -84,7 +100,7 @@ final class TaskReader {
         allowed.add(kind.get());
         allowed.addAll(MORE.getOrDefault(kind.get(), Set.of()));
         faults.allow(task, allowed, "a task with '" + kind.get() + "'");
-        return Optional.ofNullable(of(kind.get(), head(name, task, place), task));
+        return Optional.of(of(kind.get(), head(name, task, place), task));
     }
 
     private Task.Head head(String name, Yaml task, String place) {
@@ -95,11 +111,13 @@ final class TaskReader {
                 task.line(),
                 faults.query(task, "if"),
                 part(task, "input", "from").orElse(Template.SAME),
-                part(task, "output", "as").orElse(Template.SAME),
-                part(task, "export", "as").orElse(null),
+                faults.with(INPUT, () -> part(task, "output", "as")).orElse(Template.SAME),
+                faults.with(List.of("input", "output"), () -> part(task, "export", "as"))
+                        .orElse(null),
                 task.member("then").map(this::flow).orElse(Flow.NEXT),
+                task.json(),
                 undo.isPresent());
-        undo.ifPresent(tasks -> list(tasks, head.undo()));
+        undo.ifPresent(tasks -> outermost(tasks, head.undo()));
         return head;
     }
 
@@ -123,27 +141,45 @@ final class TaskReader {
         };
     }
 
-    private @Nullable Task of(String kind, Task.Head head, Yaml task) {
+    private Task of(String kind, Task.Head head, Yaml task) {
         Yaml body = faults.require(task, kind);
         return switch (kind) {
-            case "set" -> new Task.Assign(head, faults.filter(body));
-            case "switch" -> new Task.Choose(head, cases(body));
             case "do" -> group(head, body);
             case "for" -> loop(head, body, task);
             case "try" -> attempt(head, body, faults.require(task, "catch"));
+            default -> faults.with(INPUT, () -> single(kind, head, body, task));
+        };
+    }
+
+    /** A task that holds no other tasks. */
+    private Task single(String kind, Task.Head head, Yaml body, Yaml task) {
+        return switch (kind) {
+            case "set" -> new Task.Assign(head, faults.filter(body));
+            case "switch" -> new Task.Choose(head, cases(body));
             case "wait" -> {
                 checkDuration(body);
                 yield new Task.Pause(head, faults.template(body));
             }
-            case "listen" -> listen(head, faults.require(body, "to"), task);
+            case "listen" -> listen(head, body, task);
             case "call" -> call(head, body, task);
             case "run" -> run(head, faults.require(body, "workflow"), body);
-            case "raise" -> new Task.Raise(head, faults.template(faults.require(body, "error")));
-            default -> null;
+            default -> raise(head, body);
         };
     }
 
-    private Task listen(Task.Head head, Yaml to, Yaml task) {
+    private Task raise(Task.Head head, Yaml raise) {
+        faults.allowForNew(raise, Set.of("error"), "'raise'");
+        Yaml error = faults.require(raise, "error");
+        if (!faults.isExpression(error)) {
+            faults.allowForNew(error, Set.of("type", "status", "title", "detail"), "an error");
+        }
+        return new Task.Raise(head, faults.template(error));
+    }
+
+    private Task listen(Task.Head head, Yaml listen, Yaml task) {
+        faults.allowForNew(listen, Set.of("to", "read"), "'listen'");
+        faults.requireOneOf(listen, "read", List.of("data"));
+        Yaml to = faults.require(listen, "to");
         List<EventFilter> events = events(to);
         if (events.stream().anyMatch(EventFilter::isOfState)) {
             faults.add(to, "'listen' waits for changes only; to wait for a state, call trimtab.require");
@@ -153,13 +189,9 @@ final class TaskReader {
 
     /** What an expression gives is only known later. */
     private void checkDuration(Yaml value) {
-        if (!isExpression(value) && value.members().values().stream().noneMatch(TaskReader::isExpression)) {
-            duration(value);
+        if (!faults.isExpression(value) && value.members().values().stream().noneMatch(faults::isExpression)) {
+            faults.duration(value);
         }
-    }
-
-    private static boolean isExpression(Yaml value) {
-        return value.text().filter(Query::isMarked).isPresent();
     }
 
     private List<Task.Case> cases(Yaml list) {
@@ -184,79 +216,77 @@ final class TaskReader {
 
     private Task loop(Task.Head head, Yaml loop, Yaml task) {
         faults.allow(loop, Set.of("each", "in", "at"), "'for'");
+        String each = variable(loop, "each", "item");
+        String at = variable(loop, "at", "index");
         var repeat = new Task.Repeat(
                 head,
-                loop.member("each").flatMap(Yaml::text).orElse("item"),
-                loop.member("at").flatMap(Yaml::text).orElse("index"),
-                faults.query(faults.require(loop, "in")),
-                faults.query(task, "while"));
-        list(faults.require(task, "do"), repeat.body());
+                each,
+                at,
+                faults.with(INPUT, () -> faults.query(faults.require(loop, "in"))),
+                task.member("while")
+                        .map(condition -> faults.with(List.of("input", each, at), () -> faults.query(condition)))
+                        .orElse(null));
+        if (each.equals(at)) {
+            faults.addForNew(loop, "'each' and 'at' name the same variable");
+        }
+        list(faults.require(task, "do"), repeat.body(), List.of(each, at));
         return repeat;
+    }
+
+    private String variable(Yaml object, String member, String otherwise) {
+        object.member(member)
+                .filter(name -> !name.text().orElse("").matches("[a-zA-Z_]\\w*"))
+                .ifPresent(name ->
+                        faults.addForNew(name, "'" + member + "' is no name of a variable, such as " + otherwise));
+        return object.member(member).flatMap(Yaml::text).orElse(otherwise);
     }
 
     private Task attempt(Task.Head head, Yaml body, Yaml handler) {
         faults.allow(handler, Set.of("errors", "as", "when", "exceptWhen", "retry", "do"), "'catch'");
         handler.member("errors").ifPresent(errors -> faults.allow(errors, Set.of("with"), "'errors'"));
-        var attempt = new Task.Attempt(
-                head,
-                handler.member("errors")
-                        .flatMap(errors -> errors.member("with"))
-                        .map(faults::template)
-                        .orElse(new Template.Members(Map.of())),
-                handler.member("as").flatMap(Yaml::text).orElse("error"),
-                faults.query(handler, "when"),
-                faults.query(handler, "exceptWhen"),
-                handler.member("retry").map(this::retry).orElse(null),
-                handler.member("do").isPresent());
+        String as = variable(handler, "as", "error");
+        var attempt = faults.with(
+                List.of("input", as),
+                () -> new Task.Attempt(
+                        head,
+                        handler.member("errors")
+                                .flatMap(errors -> errors.member("with"))
+                                .map(this::errorFilter)
+                                .orElse(new Template.Members(Map.of())),
+                        as,
+                        faults.query(handler, "when"),
+                        faults.query(handler, "exceptWhen"),
+                        handler.member("retry")
+                                .map(new RetryReader(faults)::read)
+                                .orElse(null),
+                        handler.member("do").isPresent()));
         list(body, attempt.body());
-        handler.member("do").ifPresent(tasks -> list(tasks, attempt.recovery()));
+        handler.member("do").ifPresent(tasks -> list(tasks, attempt.recovery(), List.of(as)));
         return attempt;
     }
 
-    private Task.Retry retry(Yaml retry) {
-        faults.allow(retry, Set.of("delay", "backoff", "limit", "jitter"), "'retry'");
-        retry.member("backoff").ifPresent(one -> faults.allow(one, Set.of("constant", "exponential"), "'backoff'"));
-        retry.member("limit").ifPresent(one -> faults.allow(one, Set.of("attempt"), "'limit'"));
-        Duration delay = retry.member("delay").map(this::duration).orElse(Duration.ZERO);
-        Yaml backoff = retry.member("backoff").orElse(retry);
-        int attempts = retry.member("limit")
-                .flatMap(limit -> limit.member("attempt"))
-                .flatMap(attempt -> attempt.member("count"))
-                .map(count -> count.json().asInt())
-                .orElse(0);
-        if (attempts < 1) {
-            faults.add(retry, "'limit: {attempt: {count: N}}' is missing: retries would have no end");
+    private Template errorFilter(Yaml with) {
+        if (!faults.isExpression(with)) {
+            faults.allowForNew(with, Set.of("type", "status", "title", "detail", "details", "instance"), "an error");
         }
-        double factor = backoff.members().containsKey("exponential") ? 2 : 1;
-        return new Task.Retry(delay.plus(jitter(retry, "from")), delay.plus(jitter(retry, "to")), factor, attempts);
-    }
-
-    private Duration jitter(Yaml retry, String end) {
-        return retry.member("jitter")
-                .map(jitter -> duration(faults.require(jitter, end)))
-                .orElse(Duration.ZERO);
-    }
-
-    Duration duration(Yaml value) {
-        try {
-            return Durations.parse(value.json());
-        } catch (IllegalArgumentException e) {
-            faults.add(value, String.valueOf(e.getMessage()));
-            return Duration.ZERO;
-        }
+        return faults.template(with);
     }
 
     private Duration timeout(Yaml task) {
+        task.member("timeout").ifPresent(timeout -> faults.allowForNew(timeout, Set.of("after"), "'timeout'"));
         Optional<Yaml> after = task.member("timeout").flatMap(timeout -> timeout.member("after"));
         if (after.isEmpty()) {
             faults.add(task, "this waits without an end; say for how long: 'timeout: {after: PT1H}'");
         }
-        return after.map(this::duration).orElse(Duration.ZERO);
+        return after.map(faults::duration).orElse(Duration.ZERO);
     }
 
     /** The events of a trigger or a listener, of which each is enough. */
     List<EventFilter> events(Yaml strategy) {
         faults.allow(strategy, Set.of("one", "any"), "events");
+        if (strategy.members().size() > 1) {
+            faults.addForNew(strategy, "events are either 'one' or 'any'");
+        }
         List<EventFilter> filters = new ArrayList<>();
         strategy.member("one").ifPresent(one -> filters.add(event(one)));
         strategy.member("any").ifPresent(any -> any.items().forEach(one -> filters.add(event(one))));
@@ -292,16 +322,20 @@ final class TaskReader {
         with.member("places").ifPresent(list -> list.items().forEach(this::named));
         named(with);
         with.member("operations").ifPresent(operations -> operations.items().forEach(this::named));
-        return new Task.Call(head, name, faults.template(with));
+        return new Task.Call(head, name, Functions.arguments(with, faults));
     }
 
     /** Notes a path that the model can be asked for. */
     private void named(Yaml with) {
-        Optional<String> target = with.member("target").flatMap(Yaml::text).filter(text -> !Query.isMarked(text));
+        Optional<String> target = with.member("target")
+                .flatMap(Yaml::text)
+                .filter(text -> !faults.dialect().isExpression(text));
         for (String name : Functions.PATHS) {
             with.member(name)
                     .ifPresent(path -> path.text()
-                            .flatMap(text -> Query.isMarked(text) ? KnownPath.of(text) : Optional.of(text))
+                            .flatMap(text -> faults.dialect().isExpression(text)
+                                    ? KnownPath.of(text.strip())
+                                    : Optional.of(text))
                             .ifPresent(known ->
                                     places.add(new Definition.Named(path.line(), target.orElse(null), known))));
         }
@@ -316,6 +350,16 @@ final class TaskReader {
                 faults.text(workflow, "name"),
                 version.equals("latest") ? null : version,
                 workflow.member("input").map(faults::template).orElse(Template.SAME),
-                run.member("await").map(await -> await.json().asBoolean(true)).orElse(true));
+                run.member("await").map(this::isAwaited).orElse(true));
+    }
+
+    private boolean isAwaited(Yaml await) {
+        JsonNode value = await.json();
+        if (!value.isBoolean() && !value.asText().matches("true|True|TRUE|false|False|FALSE")) {
+            faults.addForNew(await, "'await' is neither true nor false");
+        }
+        boolean isCapitalFalse =
+                faults.dialect() == Dialect.STANDARD && value.asText().matches("False|FALSE");
+        return !isCapitalFalse && value.asBoolean(true);
     }
 }

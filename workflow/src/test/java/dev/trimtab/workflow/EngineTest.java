@@ -1,6 +1,7 @@
 package dev.trimtab.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -124,7 +126,7 @@ class EngineTest {
                   catch:
                     errors: {with: {status: 503}}
                     as: why
-                    retry: {delay: PT1S, backoff: {exponential: {}}, limit: {attempt: {count: 2}}}
+                    retry: {delay: PT1S, backoff: {exponential: {}}, limit: {attempt: {count: 3}}}
                     do:
                       - tell: {set: {gaveUp: '${ $why.detail }'}}
             """);
@@ -294,10 +296,9 @@ class EngineTest {
     @Test
     void expressionsSeeNeitherTheClockNorTheEnvironment() {
         for (String impure : new String[] {"now", "env", "$ENV.PATH"}) {
-            State state =
-                    engine("do: [{look: {set: {n: '${ " + impure + " }'}}}]").start(json("{}"));
-
-            assertThat(state.status()).as(impure).isEqualTo(Status.FAILED);
+            assertThatExceptionOfType(ProblemException.class)
+                    .as(impure)
+                    .isThrownBy(() -> Query.compile(impure).of(new Query.Data(json("{}"), Map.of())));
         }
     }
 
@@ -318,7 +319,7 @@ class EngineTest {
                   try:
                     - read: {call: trimtab.get, with: {target: acme, path: /cell}}
                     - refuse: {raise: {error: {type: 'urn:full', status: 409}}}
-                  catch: {retry: {delay: PT2H, jitter: {from: PT1S, to: PT1M}, limit: {attempt: {count: 1}}}}
+                  catch: {retry: {delay: PT2H, jitter: {from: PT1S, to: PT1M}, limit: {attempt: {count: 2}}}}
             """);
         var nothing = Engine.Answer.of(json("null"));
 

@@ -32,6 +32,24 @@ class TimetableTest {
         assertThat(Timetable.At.parse(cron).next(NOON)).isEqualTo(next);
     }
 
+    /** In Rome the clocks go forward on 28 March 2027 at 01:00 UTC, and back on 31 October at 01:00 UTC. */
+    @ParameterizedTest
+    @CsvSource({
+        "0 3 * * *,    2026-12-17T12:00:00Z, 2026-12-18T02:00:00Z",
+        "0 3 * * *,    2027-07-01T12:00:00Z, 2027-07-02T01:00:00Z",
+        "30 2 * * *,   2027-03-27T12:00:00Z, 2027-03-28T01:00:00Z", // skipped: when the clocks have jumped
+        "30 2 * * *,   2027-03-28T01:00:00Z, 2027-03-29T00:30:00Z",
+        "30 2 * * *,   2027-10-30T12:00:00Z, 2027-10-31T00:30:00Z",
+        "30 2 * * *,   2027-10-31T00:30:00Z, 2027-11-01T01:30:00Z", // not a second time
+        "30 2 * * *,   2027-10-31T01:10:00Z, 2027-11-01T01:30:00Z",
+        "*/30 * * * *, 2027-10-31T00:30:00Z, 2027-10-31T01:00:00Z", // no hour is left out
+        "0 * 1 7 *,    2026-12-17T12:00:00Z, 2027-06-30T22:00:00Z",
+    })
+    void aScheduleFollowsItsTimeZone(String cron, Instant after, Instant next) {
+        assertThat(Timetable.At.parse("CRON_TZ=Europe/Rome " + cron).next(after))
+                .isEqualTo(next);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

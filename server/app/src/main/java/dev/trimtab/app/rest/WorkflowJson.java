@@ -35,6 +35,10 @@ final class WorkflowJson {
         if (workflow.definition().timetable() != null) {
             triggers.add(workflow.definition().timetable().toString());
         }
+        if (!workflow.definition().warnings().isEmpty()) {
+            ArrayNode warnings = json.putArray("warnings");
+            workflow.definition().warnings().forEach(warning -> warnings.add(warning.toString()));
+        }
         return json;
     }
 
@@ -78,8 +82,8 @@ final class WorkflowJson {
         if (state.undoing() && !state.status().isEnd()) {
             json.put("undoing", true);
         }
-        if (state.pending() != null) {
-            json.set("waiting", waiting(state.pending()));
+        if (state.pending() != null && state.status() == State.Status.RUNNING) {
+            json.set("waiting", waiting(state.pending(), instance));
         }
         if (state.problem() != null) {
             json.set("error", error(state.problem()));
@@ -105,11 +109,14 @@ final class WorkflowJson {
                 .put("detail", problem.detail());
     }
 
-    private static ObjectNode waiting(State.Pending pending) {
+    private static ObjectNode waiting(State.Pending pending, Instance instance) {
         ObjectNode json = Json.object().put("since", pending.since().toString());
         put("until", pending.effect().until(), json);
         if (pending.effect() instanceof Effect.Approval approval) {
             json.put("group", approval.group()).put("question", approval.question());
+            if (approval.excludesRequester()) {
+                json.put("excluded", instance.cause().requester());
+            }
         }
         return json.put("for", reason(pending.effect()));
     }

@@ -57,10 +57,22 @@ final class WorkflowResource {
             answer(ctx, WorkflowJson.plan(workflows.plan(principal, ctx.pathParam("name"), version, input)));
             return;
         }
-        Instance instance = workflows.start(principal, ctx.pathParam("name"), version, input);
+        String name = ctx.pathParam("name");
+        String key = ctx.header("Idempotency-Key");
+        Instance instance = key == null || key.isEmpty()
+                ? workflows.start(principal, name, version, input)
+                : workflows.startOnce(key, principal, name, version, input).orElseThrow(WorkflowResource::keyReused);
         RequestAudit.note(ctx, "instance " + instance.id());
         ctx.status(201).header("Location", "/api/v1/workflow-instances/" + instance.id());
         answer(ctx, WorkflowJson.summary(instance));
+    }
+
+    private static ProblemException keyReused() {
+        return new ProblemException(Problem.of(
+                422,
+                "key-reused",
+                "The idempotency key stands for another change",
+                "the idempotency key has started an instance with another workflow, version or input"));
     }
 
     void cancelFailed(Context ctx, Principal principal) {

@@ -107,7 +107,7 @@ final class Definitions {
             String yaml = entry.path("definition").asText();
             Definition definition = before.get(yaml);
             if (definition == null) {
-                definition = Definition.parse(yaml);
+                definition = load(yaml);
             }
             parsed.put(yaml, definition);
             Set<String> groups = new HashSet<>();
@@ -120,6 +120,18 @@ final class Definitions {
             log.atError().setCause(e).log("a workflow that was accepted can no longer be read");
             return Optional.empty();
         }
+    }
+
+    private static Definition load(String yaml) throws FaultyDefinitionException {
+        Definition definition = Definition.load(yaml);
+        definition
+                .warnings()
+                .forEach(warning -> log.atWarn()
+                        .addKeyValue("workflow", definition.name())
+                        .addKeyValue("version", definition.version())
+                        .addKeyValue("reason", warning)
+                        .log("a stored workflow has a mistake that would refuse a new one"));
+        return definition;
     }
 
     Optional<Workflow> find(String name, String version) {

@@ -214,7 +214,7 @@ final class Follower implements AutoCloseable {
         Set<String> listeners = runner.listeners().ready().keySet();
         if (!listeners.isEmpty() || !triggers.ofChanges().isEmpty()) {
             Changes.Events events = events(committed);
-            triggers.start(events);
+            triggers.start(events, () -> History.idempotencyKey(committed));
             tell(committed.index(), events, listeners);
         }
     }

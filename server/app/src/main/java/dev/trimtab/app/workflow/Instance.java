@@ -1,7 +1,9 @@
 package dev.trimtab.app.workflow;
 
+import dev.trimtab.workflow.Dialect;
 import dev.trimtab.workflow.State;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param parent instance that waits for this one; null for none
  * @param heard newest transaction that it need not be told of any more
  * @param keepsKey whether no other one is started for the same object after its end, until what started it is over
+ * @param dialect that it began with, and keeps
+ * @param cause what has led to it
  */
 public record Instance(
         String id,
@@ -26,7 +30,14 @@ public record Instance(
         @Nullable String parent,
         long heard,
         boolean keepsKey,
-        State state) {
+        State state,
+        Dialect dialect,
+        Cause cause) {
+
+    public Instance { // a record of data format 2 has neither
+        dialect = Objects.requireNonNullElse(dialect, Dialect.ORIGINAL);
+        cause = Objects.requireNonNullElse(cause, Cause.by(by));
+    }
 
     Instance with(State next, Instant now) {
         return new Instance(
@@ -40,16 +51,20 @@ public record Instance(
                 parent,
                 heard,
                 keepsKey,
-                next);
+                next,
+                dialect,
+                cause);
     }
 
     Instance heard(long transaction) {
-        return new Instance(id, workflow, version, by, key, started, ended, parent, transaction, keepsKey, state);
+        return new Instance(
+                id, workflow, version, by, key, started, ended, parent, transaction, keepsKey, state, dialect, cause);
     }
 
     /** The same, started by something that backends report about an object. */
     Instance about(String object, boolean keeps) {
-        return new Instance(id, workflow, version, by, object, started, ended, parent, heard, keeps, state);
+        return new Instance(
+                id, workflow, version, by, object, started, ended, parent, heard, keeps, state, dialect, cause);
     }
 
     /** The id of the instance that a step of another one starts. */

@@ -1,6 +1,7 @@
 package dev.trimtab.app.workflow;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.store.CommitOutcome;
@@ -124,6 +125,16 @@ final class Instances {
             return new Encoded(instance, mapper.writeValueAsBytes(instance));
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException("a workflow instance cannot be written", e);
+        }
+    }
+
+    /** Whether an instance was started with an input. Numbers are compared as they are after being stored. */
+    boolean hasInput(Instance instance, JsonNode input) {
+        try {
+            return mapper.readTree(mapper.writeValueAsBytes(instance.state().input()))
+                    .equals(mapper.readTree(mapper.writeValueAsBytes(input)));
+        } catch (IOException _) {
+            return false; // what cannot be written was never stored
         }
     }
 

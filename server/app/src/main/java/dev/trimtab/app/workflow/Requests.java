@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.JsonSize;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -137,17 +139,25 @@ final class Requests implements AutoCloseable {
         }
     }
 
-    private JsonNode answer(Effect.Request request, HttpResponse<?> response, byte[] body) {
+    private JsonNode answer(Effect.Request request, HttpResponse<?> response, byte[] body) throws ProblemException {
         if (request.output().equals("raw")) {
             return TextNode.valueOf(Base64.getEncoder().encodeToString(body));
         }
         JsonNode content = content(body);
+        Optional<String> excess = JsonSize.excess(content, Integer.MAX_VALUE);
+        if (excess.isPresent()) {
+            throw failed(502, request, "the answer has " + excess.get() + "; 'output: raw' takes it as bytes");
+        }
         if (!request.output().equals("response")) {
             return content;
         }
         ObjectNode headers = json.createObjectNode();
         response.headers().map().forEach((name, values) -> headers.put(name, String.join(", ", values)));
         ObjectNode whole = json.createObjectNode().put("statusCode", response.statusCode());
+        whole.putObject("request")
+                .put("method", request.method())
+                .put("uri", request.uri())
+                .set("headers", request.headers());
         whole.set("headers", headers);
         return whole.set("content", content);
     }

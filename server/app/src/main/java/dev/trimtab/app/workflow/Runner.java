@@ -10,6 +10,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Engine;
+import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.State;
 import java.security.SecureRandom;
@@ -66,13 +67,19 @@ final class Runner implements AutoCloseable {
     private final SecureRandom random = new SecureRandom();
     private final AtomicBoolean isLookPlanned = new AtomicBoolean();
     private final List<ConfigStore.Watch> watches;
+    private volatile CrashGuard crashes = CrashGuard.NONE;
 
     /**
      * What begins an instance.
      *
      * @param version null for the newest that can be started
      */
-    record Start(String id, String workflow, @Nullable String version, String by, JsonNode input) {}
+    record Start(String id, String workflow, @Nullable String version, String by, JsonNode input, Cause cause) {
+        /** One that no other instance has led to. */
+        Start(String id, String workflow, @Nullable String version, String by, JsonNode input) {
+            this(id, workflow, version, by, input, Cause.by(by));
+        }
+    }
 
     /**
      * What an instance waits for.
@@ -114,12 +121,25 @@ final class Runner implements AutoCloseable {
         return requests;
     }
 
+    CrashGuard crashes() {
+        return crashes;
+    }
+
+    /** Finds out how the last process has ended; called before anything can wake an instance. */
+    void guard(CrashGuard guard) {
+        guard.open(running());
+        crashes = guard;
+    }
+
     /** Goes on with everything that has not ended. */
     void start() {
-        instances.all().stream()
-                .map(Instances.Kept::instance)
-                .filter(instance -> instance.state().status() == State.Status.RUNNING)
-                .forEach(instance -> wake(instance.id()));
+        running().forEach(kept -> wake(kept.instance().id()));
+    }
+
+    private List<Instances.Kept> running() {
+        return instances.all().stream()
+                .filter(kept -> kept.instance().state().status() == State.Status.RUNNING)
+                .toList();
     }
 
     String newId() {
@@ -182,7 +202,9 @@ final class Runner implements AutoCloseable {
                 parent,
                 heard,
                 false,
-                state);
+                state,
+                workflow.definition().dialect(),
+                start.cause());
     }
 
     /**
@@ -323,7 +345,7 @@ final class Runner implements AutoCloseable {
         lock.lock();
         try {
             forget(id);
-            instances.find(id).ifPresent(kept -> turn(kept).run());
+            instances.find(id).ifPresent(this::run);
             if (instances.find(id).filter(kept -> isListening(kept.instance())).isEmpty()) {
                 listeners.remove(id);
             }
@@ -339,6 +361,57 @@ final class Runner implements AutoCloseable {
             turns.incrementAndGet();
             lock.unlock();
         }
+    }
+
+    /** An instance that cannot go on must not be shown as running. */
+    private void run(Instances.Kept kept) {
+        String id = kept.instance().id();
+        if (crashes.isCulprit(id)) {
+            log.atError().addKeyValue("instance", id).log("a workflow instance was running at two crashes in a row");
+            setAside(id, "the server crashed twice in a row while this instance was running, so it was set aside");
+            crashes.survived(id);
+            return;
+        }
+        try {
+            if (!isAsleep(kept.instance())) {
+                crashes.resuming(id);
+            }
+            turn(kept).run();
+        } catch (FailureException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            var failure = new Failure.Internal(e);
+            log.atError()
+                    .addKeyValue("instance", id)
+                    .addKeyValue("reference", failure.reference())
+                    .setCause(e)
+                    .log("a workflow instance cannot go on");
+            setAside(id, failure.message());
+        } finally {
+            crashes.survived(id);
+        }
+    }
+
+    /** Whether resuming it evaluates nothing. */
+    private boolean isAsleep(Instance instance) {
+        State.Pending pending = instance.state().pending();
+        Instant until = pending == null || pending.effect() instanceof Effect.Condition
+                ? null
+                : pending.effect().until();
+        return until != null && until.isAfter(parts.clock().instant());
+    }
+
+    private void setAside(String id, String reason) {
+        instances
+                .find(id)
+                .filter(kept -> kept.instance().state().status() == State.Status.RUNNING)
+                .ifPresent(kept -> {
+                    State failed = Engine.abort(kept.instance().state(), Problem.standard("runtime", 500, reason));
+                    Instance next = kept.instance().with(failed, parts.clock().instant());
+                    if (!instances.commit(instances.replacement(kept, instances.encode(next)))) {
+                        wake(id);
+                    }
+                });
     }
 
     /** What it waits for now, it says anew. */
@@ -404,5 +477,6 @@ final class Runner implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+        crashes.close();
     }
 }

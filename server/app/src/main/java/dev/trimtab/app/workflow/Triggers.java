@@ -2,6 +2,7 @@ package dev.trimtab.app.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.store.RecordChange;
@@ -16,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,11 +66,16 @@ final class Triggers {
                 .toList();
     }
 
-    /** Starts what a transaction triggers, on behalf of who made it. A workflow's own changes do not start it: it would have no end. */
-    void start(Changes.Events events) {
+    /**
+     * Starts what a transaction triggers, on behalf of who made it. A workflow's own changes do not start it: it would have no end.
+     *
+     * @param key gives the idempotency key of the transaction
+     */
+    void start(Changes.Events events, Supplier<String> key) {
         Transaction transaction = events.transaction();
         // Each workflow counts for itself, so that a second reading gives the same ids after others were added.
         Map<String, Integer> numbers = new HashMap<>();
+        Supplier<Cause> causes = Suppliers.memoize(() -> cause(transaction, key.get()));
         for (Trigger trigger : ofChanges()) {
             String name = trigger.workflow().name();
             for (JsonNode event : events.at(trigger.filter().place(), trigger.workflow())) {
@@ -75,19 +83,38 @@ final class Triggers {
                 boolean isOwn = transaction
                         .principal()
                         .equals(trigger.workflow().principal().subject());
-                if (!isOwn && trigger.accepts(event)) {
-                    start(trigger, id, transaction.principal(), event);
+                if (isOwn || !trigger.accepts(event)) {
+                    continue;
+                }
+                Cause cause = causes.get();
+                if (cause.isLoopFor(name)) {
+                    say(
+                            name,
+                            "the workflows " + new TreeSet<>(cause.workflows().keySet())
+                                    + " trigger each other; the loop is stopped after " + Cause.ROUNDS_MAX + " rounds");
+                } else {
+                    start(trigger, id, transaction.principal(), event, cause);
                 }
             }
         }
     }
 
+    /** What has led to a transaction: a person, or an instance and whatever led to that. */
+    private Cause cause(Transaction transaction, String key) {
+        return instances
+                .find(Turn.instanceOf(key))
+                .map(Instances.Kept::instance)
+                .filter(instance -> Workflow.subject(instance.workflow()).equals(transaction.principal()))
+                .map(Cause::of)
+                .orElseGet(() -> Cause.by(transaction.principal()));
+    }
+
     /** Nothing happens if there is an instance of that id, or one for the same object. */
-    private void start(Trigger trigger, String id, String by, JsonNode event) {
+    private void start(Trigger trigger, String id, String by, JsonNode event, Cause cause) {
         String name = trigger.workflow().name();
         try {
             Instance instance =
-                    runner.create(new Runner.Start(id, name, trigger.workflow().version(), by, event));
+                    runner.create(new Runner.Start(id, name, trigger.workflow().version(), by, event, cause));
             boolean isOfState = trigger.filter().isOfState();
             if (isOfState || instance.key().isEmpty()) {
                 instance = instance.about(object(event), isOfState);
@@ -117,7 +144,7 @@ final class Triggers {
 
     /** Starts what something that a backend reports triggers. */
     void start(Trigger trigger, JsonNode event) {
-        start(trigger, runner.newId(), SERVER, event);
+        start(trigger, runner.newId(), SERVER, event, Cause.by(SERVER));
     }
 
     /** Names what an event is about. */

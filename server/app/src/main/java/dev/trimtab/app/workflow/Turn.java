@@ -59,7 +59,7 @@ final class Turn {
 
     static Engine engine(Workflow workflow, Instance instance) {
         return new Engine(
-                workflow.definition(),
+                workflow.definition().in(instance.dialect()),
                 new Engine.Facts(instance.id(), instance.started(), instance.by(), workflow.settings()));
     }
 
@@ -161,6 +161,7 @@ final class Turn {
             state = refuse(before.state(), problem);
             encoded = encode(state);
         }
+        runner.crashes().survived(before.id());
         boolean isSaved = instances.commit(instances.replacement(kept, encoded));
         kept = instances.find(before.id()).orElse(kept);
         if (!isSaved) {
@@ -249,6 +250,7 @@ final class Turn {
         }
         Instances.Encoded made = encode(Engine.made(state));
         requireRoom(made, answer(state, Long.MAX_VALUE));
+        runner.crashes().survived(kept.instance().id());
         try {
             CommitResult result = parts.transactions().commit(command(pending, change, made));
             kept = instances.find(made).orElseThrow();
@@ -299,6 +301,11 @@ final class Turn {
                 wanted.expected(),
                 false,
                 instances.replacement(kept, made));
+    }
+
+    /** The id of the instance whose step has an idempotency key. */
+    static String instanceOf(String key) {
+        return key.substring(0, Math.max(0, key.lastIndexOf('/')));
     }
 
     /** The idempotency key of a step. */
@@ -434,12 +441,14 @@ final class Turn {
                             child.workflow(),
                             child.version(),
                             kept.instance().by(),
-                            child.input()),
+                            child.input(),
+                            Cause.of(kept.instance())),
                     workflow,
                     child.await() ? kept.instance().id() : null);
             List<RecordChange> changes = new ArrayList<>(instances.creation(begun));
             state = Engine.made(state);
             changes.addAll(instances.replacement(kept, encode(state)));
+            runner.crashes().survived(kept.instance().id());
             if (!runner.begin(id, changes)) {
                 Instances.Kept present = instances.find(kept.instance().id()).orElse(kept);
                 if (present.record().version() != kept.record().version()) { // an earlier attempt was answered late

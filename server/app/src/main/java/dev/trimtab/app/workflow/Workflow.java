@@ -39,7 +39,12 @@ public record Workflow(Definition definition, boolean enabled, Set<String> group
 
     /** Who makes its changes. */
     Principal principal() {
-        return new Principal("workflow " + name(), groups, "workflow");
+        return new Principal(subject(name()), groups, "workflow");
+    }
+
+    /** What the history calls a workflow. */
+    static String subject(String name) {
+        return "workflow " + name;
     }
 
     /** What it takes to see and to steer its instances: the right to read, or to write, this node of {@code system}. */

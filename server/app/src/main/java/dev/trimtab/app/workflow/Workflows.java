@@ -2,6 +2,7 @@ package dev.trimtab.app.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.common.hash.Hashing;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -23,6 +24,7 @@ import dev.trimtab.workflow.Engine;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.State;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Workflows implements AutoCloseable {
     private static final int REASON_MAX = 1000;
+    private static final int KEY_CHARS_MAX = 200;
+    private static final int KEYED_ID_CHARS = 20;
     /** Most instances that one request ends. */
     private static final int CANCELLED_MAX = 1000;
 
@@ -102,6 +106,20 @@ public final class Workflows implements AutoCloseable {
 
     /** Goes on with what was running; called once, when the configurations are there. */
     public void start() {
+        start(CrashGuard.NONE);
+    }
+
+    /**
+     * The same, and sets aside instances that were running at two crashes in a row.
+     *
+     * @param folder of this server alone, for crash markers
+     */
+    public void start(java.nio.file.Path folder) {
+        start(new CrashGuard(folder));
+    }
+
+    private void start(CrashGuard crashes) {
+        runner.guard(crashes);
         follower.start();
         runner.start();
     }
@@ -207,8 +225,42 @@ public final class Workflows implements AutoCloseable {
      * @throws FailureException with {@code FailedPrecondition} if there is an instance for the same object
      */
     public Instance start(Principal principal, String name, @Nullable String version, JsonNode input) {
+        return start(runner.newId(), principal, name, version, input);
+    }
+
+    /**
+     * Starts an instance once, however often the request is repeated. The key counts for one subject, as long as the instance is kept.
+     *
+     * @return the instance as it is now; empty if the key stands for another workflow, version or input
+     */
+    public Optional<Instance> startOnce(
+            String key, Principal principal, String name, @Nullable String version, JsonNode input) {
+        if (key.length() > KEY_CHARS_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "an idempotency key has at most " + KEY_CHARS_MAX + " characters")
+                    .asException();
+        }
+        String id = Hashing.sha256()
+                .hashString(principal.subject() + "\n" + key, StandardCharsets.UTF_8)
+                .toString()
+                .substring(0, KEYED_ID_CHARS);
+        try {
+            if (instances.find(id).isEmpty()) {
+                return Optional.of(start(id, principal, name, version, input));
+            }
+        } catch (FailureException e) {
+            if (instances.find(id).isEmpty()) { // otherwise a concurrent request with the same key came first
+                throw e;
+            }
+        }
+        return Optional.of(require(principal, id))
+                .filter(earlier -> earlier.workflow().equals(name)
+                        && (version == null || earlier.version().equals(version))
+                        && instances.hasInput(earlier, input));
+    }
+
+    private Instance start(String id, Principal principal, String name, @Nullable String version, JsonNode input) {
         Workflow workflow = startable(principal, name, version);
-        var start = new Runner.Start(runner.newId(), name, workflow.version(), principal.subject(), input);
+        var start = new Runner.Start(id, name, workflow.version(), principal.subject(), input);
         Instance instance;
         try {
             instance = runner.create(start);
@@ -365,6 +417,13 @@ public final class Workflows implements AutoCloseable {
                                     .asException());
                     if (!principal.groups().contains(approval.group())) {
                         throw new Failure.Denied(by + " is not in group " + approval.group()).asException();
+                    }
+                    if (approved
+                            && approval.excludesRequester()
+                            && by.equals(instance.cause().requester())) {
+                        throw new Failure.Denied(by + " asked for this; another member of " + approval.group()
+                                        + " has to approve it")
+                                .asException();
                     }
                 },
                 (engine, state, now) -> approved

@@ -1002,6 +1002,12 @@ paths:
           in: query
           description: Plays the workflow through and lists the transactions that it would make.
           schema: {type: boolean, default: false}
+        - name: Idempotency-Key
+          in: header
+          description: >-
+            A repeated request with the same key gives the instance of the first one, as long as that is kept. With another workflow, version
+            or input the answer is 422.
+          schema: {type: string, maxLength: 200}
       requestBody:
         description: Input of the workflow.
         content:
@@ -1020,6 +1026,7 @@ paths:
             application/json: {schema: {$ref: '#/components/schemas/WorkflowInstance'}}
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
   /api/v1/workflows/{name}/cancel-failed:
     parameters: *workflow
     post:
@@ -1856,6 +1863,7 @@ components:
         summary: {type: string}
         enabled: {type: boolean, description: Whether it can be started in this version.}
         triggers: {type: array, items: {type: string}, description: What starts it beside a request.}
+        warnings: {type: array, items: {type: string}, description: Mistakes of a stored definition that would refuse a new one.}
         versions: {type: array, items: {type: string}, description: 'The newest first. Only where one workflow is read, as the next one.'}
         input:
           type: object
@@ -1912,6 +1920,7 @@ components:
             since: {type: string, format: date-time}
             until: {type: string, format: date-time}
             group: {type: string, description: Who is asked for an approval.}
+            excluded: {type: string, description: 'Who may not approve, because they asked for it.'}
             question: {type: string}
         title: {type: string, description: 'Only where one instance is read, as the next ones.'}
         at: {type: string, description: List of the present task and its index in it.}

@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.identity.Account;
+import dev.trimtab.app.identity.TestAccounts;
 import dev.trimtab.app.rest.RestFixture.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -127,6 +130,62 @@ final class WorkflowTest {
         assertThat(until(other, "failed").at("/error/detail").asText()).contains("refused by reader");
         assertThat(rest.sendAs(reader, "POST", INSTANCES + other + "/retry", "").status())
                 .isIn(403, 404);
+    }
+
+    @Test
+    void anApprovalCanExcludeThePersonWhoAsked() {
+        defined("four-eyes", """
+            do:
+              - ask: {call: trimtab.approve, with: {group: administrator, question: 'Shall it?', within: PT1H, exclude-requester: true}}
+            """.replace("administrator", Account.ADMINISTRATOR));
+        rest.post(
+                "/api/v1/users",
+                "{'name': 'second', 'password': '" + TestAccounts.PASSWORD + "', 'groups': ['" + Account.ADMINISTRATOR
+                        + "']}");
+        String id = begin("four-eyes", "");
+
+        JsonNode waiting = rest.get(INSTANCES + id).json();
+        Answer own = rest.post(INSTANCES + id + "/approval", "{'approved': true}");
+        Answer other =
+                rest.sendAs(RestFixture.basic("second"), "POST", INSTANCES + id + "/approval", "{'approved': true}");
+
+        assertThat(waiting.at("/waiting/excluded").asText()).isEqualTo("admin");
+        assertThat(own.status()).isEqualTo(403);
+        assertThat(own.text()).contains("admin asked for this");
+        assertThat(other.status()).as(other.text()).isEqualTo(200);
+        assertThat(until(id, "completed").at("/output/by").asText()).isEqualTo("second");
+    }
+
+    @Test
+    void aRepeatedStartWithAnIdempotencyKeyGivesTheFirstInstance() {
+        defined("once", "do: [{a: {set: {n: 1}}}]");
+        String url = "/api/v1/workflows/once/instances";
+
+        List<String> ids = IntStream.range(0, 4)
+                .parallel()
+                .mapToObj(_ -> rest.post(url, "{'rate': 1.50}", "Idempotency-Key", "k")
+                        .json()
+                        .path("id")
+                        .asText())
+                .toList();
+        Answer otherInput = rest.post(url, "{'rate': 2}", "Idempotency-Key", "k");
+        Answer otherKey = rest.post(url, "{'rate': 1.50}", "Idempotency-Key", "l");
+
+        assertThat(ids)
+                .containsOnly(ids.getFirst())
+                .doesNotContain("", otherKey.json().get("id").asText());
+        assertThat(otherInput.status()).isEqualTo(422);
+        assertThat(otherInput.text()).contains("key-reused");
+    }
+
+    @Test
+    void anInputThatIsNestedTooDeeplyIsRefused() {
+        defined("nested", "do: [{a: {wait: PT1S}}]");
+
+        Answer refused = rest.post("/api/v1/workflows/nested/instances", "[".repeat(999) + "]".repeat(999));
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).contains("more than 256 levels");
     }
 
     @Test

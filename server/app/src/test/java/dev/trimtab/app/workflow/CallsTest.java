@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.State;
@@ -16,7 +17,11 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,9 +29,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Workflows that call another system over HTTP. */
 final class CallsTest {
@@ -59,6 +67,10 @@ final class CallsTest {
             answer(exchange, 200, exchange.getRequestBody().readAllBytes());
         });
         other.createContext("/large", exchange -> answer(exchange, 200, new byte[(128 << 10) + 1]));
+        other.createContext(
+                "/deep",
+                exchange ->
+                        answer(exchange, 200, ("[".repeat(999) + "]".repeat(999)).getBytes(StandardCharsets.UTF_8)));
         other.createContext("/refuses", exchange -> answer(exchange, 409, "taken".getBytes(StandardCharsets.UTF_8)));
         other.createContext("/moved", exchange -> {
             exchange.getResponseHeaders().add("Location", uri + "/echo");
@@ -120,6 +132,101 @@ final class CallsTest {
                     .as("nobody is led elsewhere")
                     .isEqualTo(307);
             assertThat(keys).hasSize(1);
+        }
+    }
+
+    @Test
+    void anAnswerThatIsNestedTooDeeplyFailsTheStep() {
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+
+            assertThat(String.valueOf(run(workflows, uri + "/deep").problem())).contains("more than 256 levels");
+        }
+    }
+
+    /** Starts an engine, and leaves in {@code after} what a crash leaves once the other system was called so often. */
+    private void crash(Path folder, Path after, int calls, Consumer<Workflows> work) throws IOException {
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start(folder);
+            work.accept(workflows);
+            await().until(() -> keys.size() == calls);
+            Files.createDirectories(after);
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, after.resolve(file.getFileName()));
+                }
+            }
+        }
+    }
+
+    @Test
+    void anInstanceThatWasRunningAtTwoCrashesInARowIsSetAsideAndOneThatWaitedIsNot(@TempDir Path folder)
+            throws IOException {
+        other.createContext(
+                "/hangs", exchange -> keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key")));
+        server.define("rest", "do: [{a: {wait: PT1H}}]");
+        List<String> ids = new ArrayList<>();
+        crash(folder.resolve("0"), folder.resolve("1"), 1, workflows -> {
+            ids.add(workflows.start(Configured.ANN, "rest", null, input("")).id());
+            ids.add(workflows
+                    .start(Configured.ANN, "call", null, input(uri + "/hangs"))
+                    .id());
+        });
+        crash(folder.resolve("0"), folder.resolve("clean"), 2, _ -> {}); // a start after an orderly stop
+        assertThat(folder.resolve("clean").toFile().list()).containsExactly("running");
+        crash(folder.resolve("1"), folder.resolve("2"), 3, _ -> {});
+
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start(folder.resolve("2"));
+
+            State setAside = await().until(
+                            () -> workflows.require(Configured.ANN, ids.get(1)).state(),
+                            state -> state.status() == State.Status.FAILED);
+            assertThat(String.valueOf(setAside.problem())).contains("crashed twice in a row");
+            assertThat(keys).hasSize(3);
+            assertThat(workflows.require(Configured.ANN, ids.get(0)).state().status())
+                    .isEqualTo(State.Status.RUNNING);
+            workflows.retry(Configured.ANN, ids.get(1));
+            await().until(() -> keys.size() == 4);
+            assertThat(keys).containsOnly(ids.get(1) + "/1");
+        }
+    }
+
+    @Test
+    void anInstanceOfDataFormat2FinishesAsItBegan() {
+        server.define("retried", """
+            do:
+              - rest: {wait: PT1S}
+              - careful:
+                  try: [{ask: {call: http, with: {method: get, endpoint: '${ .uri }'}}}]
+                  catch: {retry: {limit: {attempt: {count: 2}}}}
+            """);
+        other.createContext("/away", exchange -> {
+            keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+            answer(exchange, 503, new byte[0]);
+        });
+        String stored = """
+            {"id":"old","workflow":"retried","version":"1.0.0","by":"ann","key":"","started":"2026-01-01T00:00:00Z","heard":0,
+             "keepsKey":false,"state":{"status":"RUNNING","input":IN,"frames":[{"tasks":"/do","next":0,"input":IN,"variables":{},"round":0}],
+             "data":IN,"context":null,"pending":{"number":1,"since":"2026-01-01T00:00:00Z","made":false,
+             "effect":{"kind":"timer","until":"2026-01-01T00:00:01Z","retry":false}},"undos":[],"undoing":false,"steps":[],"count":1}}
+            """.replace(":IN", ":" + input(uri + "/away"));
+        server.ahead = Duration.between(Instant.now(), Instant.parse("2026-01-02T00:00:00Z"));
+        new Instances(server.store)
+                .commit(List.of(
+                        RecordChange.create("workflows/instance/old", stored.getBytes(StandardCharsets.UTF_8))));
+
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+            String id = workflows
+                    .start(Configured.ANN, "retried", null, input(uri + "/away"))
+                    .id();
+            await().until(() -> workflows
+                    .instances(Configured.ANN, one -> one.state().status() == State.Status.RUNNING)
+                    .isEmpty());
+
+            assertThat(keys).filteredOn(key -> key.startsWith("old/")).hasSize(3);
+            assertThat(keys).filteredOn(key -> key.startsWith(id + "/")).hasSize(2);
         }
     }
 

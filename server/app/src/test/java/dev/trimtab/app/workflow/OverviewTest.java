@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.workflow.Dialect;
 import dev.trimtab.workflow.State;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,20 @@ final class OverviewTest {
         var large = TextNode.valueOf("x".repeat(250_000));
         NullNode none = NullNode.getInstance();
         var state = new State(status, large, List.of(), none, none, null, List.of(), false, List.of(), 0, null);
-        return new Instance(id, "large", "1.0.0", "ann", "", started, ended, null, 0, false, state);
+        return new Instance(
+                id,
+                "large",
+                "1.0.0",
+                "ann",
+                "",
+                started,
+                ended,
+                null,
+                0,
+                false,
+                state,
+                Dialect.STANDARD,
+                Cause.by("ann"));
     }
 
     @Test
@@ -107,7 +121,20 @@ final class OverviewTest {
             assertThatExceptionOfType(FailureException.class)
                     .isThrownBy(() -> instances.creation(next))
                     .withMessageContaining("there is no room for another instance of large");
-            Instance other = new Instance("o", "other", "1.0.0", "ann", "", NOON, null, null, 0, false, next.state());
+            Instance other = new Instance(
+                    "o",
+                    "other",
+                    "1.0.0",
+                    "ann",
+                    "",
+                    NOON,
+                    null,
+                    null,
+                    0,
+                    false,
+                    next.state(),
+                    Dialect.STANDARD,
+                    Cause.by("ann"));
             assertThat(instances.creation(other)).isNotEmpty();
             instances.commit(List.of(
                     RecordChange.remove(instances.find("i0").orElseThrow().record())));

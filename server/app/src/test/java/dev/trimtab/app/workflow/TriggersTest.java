@@ -3,12 +3,14 @@ package dev.trimtab.app.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,43 @@ final class TriggersTest {
         Path path = Path.parse(UNKNOWN + imsi + "]/connected");
         server.targets.report(
                 Configured.ACME, List.of(new Edit.Put(path, "\"" + connected + "\"", null)), Instant.now());
+    }
+
+    @Test
+    void workflowsThatTriggerEachOtherStop() {
+        String raise = """
+            document: {dsl: 1.0.0, namespace: test, name: NAME, version: 1.0.0, metadata: {key: .transaction}}
+            schedule: {on: {one: {with: {type: dev.trimtab.change, target: acme, path: '/traffic-class[traffic-class-id=NAME]'}}}}
+            do: [{a: {call: trimtab.set, with: {operations: [
+              {target: acme, update: '/traffic-class[traffic-class-id=OTHER]', value: {description: '${ $workflow.id }'}}]}}}]
+            """;
+        Map.of("ping", "pong", "pong", "ping")
+                .forEach((name, other) -> server.put(
+                        TargetId.SYSTEM,
+                        "/system/workflows/workflow[name=" + name + "][version=1.0.0]",
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("definition", raise.replace("NAME", name).replace("OTHER", other))
+                                .toString()));
+        server.define(
+                "last",
+                "schedule: {on: {one: {with: {type: dev.trimtab.change, path: /site}}}}\ndo: [{a: {set: {n: 1}}}]");
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+
+            server.put(Configured.ACME, "/traffic-class[traffic-class-id=ping]", "{}");
+            await().until(() -> workflows
+                            .instances(Configured.ANN, one -> one.ended() != null)
+                            .size()
+                    >= 6);
+            server.put(Configured.ACME, "/site[site-id=rome]", "{}"); // triggers are handled in order
+            await().until(() ->
+                    instances(workflows).stream().anyMatch(one -> one.workflow().equals("last")));
+
+            assertThat(instances(workflows))
+                    .hasSize(2 * Cause.ROUNDS_MAX + 1)
+                    .allMatch(one -> one.cause().requester().equals("ann"));
+        }
     }
 
     @Test

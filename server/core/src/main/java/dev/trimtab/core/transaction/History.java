@@ -143,6 +143,11 @@ public final class History {
         return TransactionCodec.time(committed);
     }
 
+    /** The idempotency key of a transaction, which readers of the history do not see; empty for none. */
+    public static String idempotencyKey(CommittedTransaction committed) {
+        return TransactionCodec.decode(committed).idempotencyKey().text();
+    }
+
     /** An index from which on all transactions are after a time. Looks at few: the log is nearly in the order of time. */
     private long firstWellAfter(Instant time) {
         long after = store.lastIndex() + 1;
