@@ -18,7 +18,7 @@ import java.io.UncheckedIOException;
  * Refuses a message that would fill the heap although it has no more bytes than allowed: two of them can stand for an object of fifty. The
  * fields are counted before an object is made.
  */
-final class FieldBound {
+public final class FieldBound {
     /** Each takes up to 64 bytes: together an eighth of the heap. */
     static final long FIELDS_MAX = Runtime.getRuntime().maxMemory() / 8 / 64;
 
@@ -51,12 +51,19 @@ final class FieldBound {
         }
     }
 
-    private static void count(byte[] bytes, Descriptor type) throws IOException {
+    /**
+     * Counts the fields of a message and of all that it holds.
+     *
+     * @throws io.grpc.StatusRuntimeException for one that has too many
+     */
+    public static long count(byte[] bytes, Descriptor type) throws IOException {
+        var bound = new FieldBound();
         try {
-            new FieldBound().count(CodedInputStream.newInstance(bytes), type, 0);
+            bound.count(CodedInputStream.newInstance(bytes), type, 0);
         } catch (InvalidProtocolBufferException e) {
             // whoever reads the message gets no further either, and says so
         }
+        return bound.fields;
     }
 
     /** Counts to the end of a message or group. */

@@ -16,6 +16,7 @@ import dev.trimtab.app.raft.RaftSettings;
 import dev.trimtab.app.rest.RestServer;
 import dev.trimtab.app.southbound.GnmiConnector;
 import dev.trimtab.app.start.Edges;
+import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
 import dev.trimtab.app.workflow.Parts;
@@ -150,7 +151,7 @@ public final class Server implements AutoCloseable {
         var changeSets = new ChangeSets(store, transactions, reads, clock);
         var workflows = keep(new Workflows(
                 new Parts(store, targets, transactions, reads, southbound::drives, clock), models, authorizer));
-        workflows.start();
+        workflows.start(data.resolve("workflows"));
         var edges = new Edges(
                 transactions,
                 reads,
@@ -173,7 +174,8 @@ public final class Server implements AutoCloseable {
                 new Backups(authorizer, targets, key, List.of(store, checkpoints)),
                 identities,
                 oidc.map(OpenIdConnect::signIns),
-                audit);
+                audit,
+                RequestMemory.ofHeap());
         gnmiPort = keep(GnmiServer.start(config, edges)).port();
         restPort = keep(RestServer.start(config, edges)).port();
         keep(feed::close); // closed first: whoever waits for changes returns

@@ -20,6 +20,7 @@ import io.javalin.config.JavalinConfig;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import io.javalin.util.JavalinException;
+import jakarta.servlet.DispatcherType;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
@@ -111,6 +112,8 @@ public final class RestServer implements AutoCloseable {
         config.jetty.modifyHttpConfiguration(RestServer::allowAnyKey);
         config.jetty.modifyServletContextHandler(
                 context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
+        config.jetty.modifyServletContextHandler(context ->
+                context.addFilter(new BodyMemory(services.memory()), "/*", EnumSet.of(DispatcherType.REQUEST)));
         config.jetty.modifyServer(server -> server.setErrorHandler(new JettyProblems()));
         certificate.ifPresent(tls -> config.jetty.addConnector((server, http) -> {
             http.addCustomizer(new SecureRequestCustomizer(false));

@@ -4,6 +4,7 @@ import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.app.start.Edges;
+import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.workflow.Workflows;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
@@ -42,7 +43,8 @@ record RestServices(
         Models models,
         Authorizer authorizer,
         Backups backups,
-        Backends backends) {
+        Backends backends,
+        RequestMemory memory) {
 
     static RestServices of(Edges core) {
         return new RestServices(
@@ -60,7 +62,8 @@ record RestServices(
                 core.models(),
                 core.authorizer(),
                 core.backups(),
-                Backends.of(core.southbound()));
+                Backends.of(core.southbound()),
+                core.memory());
     }
 
     /** What is known of the targets' backends. */

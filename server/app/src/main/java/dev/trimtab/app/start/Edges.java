@@ -33,4 +33,5 @@ public record Edges(
         Backups backups,
         Identities identities,
         Optional<SignIns> signIns,
-        AuditLog audit) {}
+        AuditLog audit,
+        RequestMemory memory) {}

@@ -2,8 +2,10 @@ package dev.trimtab.app.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.app.rest.RestFixture.Answer;
+import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.engine.failure.FailureException;
 import io.javalin.http.HandlerType;
 import java.nio.charset.StandardCharsets;
@@ -490,5 +492,30 @@ final class RefusalsTest {
         assertThat(request.problem()).isEqualTo("malformed");
         assertThat(header.status()).isEqualTo(431);
         assertThat(header.problem()).isEqualTo("too-large");
+    }
+
+    @Test
+    void bodyThatNeedsMoreMemoryThanTheServerHasIsTooLarge() {
+        Answer refused = rest.put("/aether/v2.1.x/acme/traffic-class/dense", "[" + "1,".repeat(500_000) + "1]");
+
+        assertThat(refused.status()).isEqualTo(413);
+        assertThat(refused.text()).contains("MB of memory");
+    }
+
+    @Test
+    void largeBodyIsThrottledWhileOthersHoldTheMemoryAndASmallOneIsNot() {
+        String url = "/aether/v2.1.x/acme/traffic-class/roomy";
+        String large = "{'qci': 1}" + " ".repeat(100_000);
+        try (RequestMemory.Lease others = rest.memory.lease()) {
+            await().ignoreExceptions().untilAsserted(() -> others.addBytes((84 << 20) / 6));
+
+            Answer throttled = rest.put(url, large);
+
+            assertThat(throttled.status()).isEqualTo(429);
+            assertThat(throttled.header("retry-after")).isNotEmpty();
+            assertThat(rest.put(url, "{'qci': 2}").status()).isBetween(200, 204);
+        }
+        assertThat(rest.put(url, large).status()).isBetween(200, 204);
+        rest.delete(url);
     }
 }

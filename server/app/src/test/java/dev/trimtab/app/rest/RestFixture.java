@@ -10,6 +10,7 @@ import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.identity.TestAccounts;
 import dev.trimtab.app.identity.Tokens;
 import dev.trimtab.app.start.Proxies;
+import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.workflow.Parts;
 import dev.trimtab.app.workflow.Workflows;
@@ -107,6 +108,7 @@ final class RestFixture implements AutoCloseable {
     /** Writes that the transaction service has allowed or refused. */
     final AtomicInteger writes = new AtomicInteger();
 
+    final RequestMemory memory = new RequestMemory(96 << 20);
     final ConfigStore store = ConfigStore.inMemory();
     private final TransactionService transactions;
     private final Workflows workflows;
@@ -160,7 +162,8 @@ final class RestFixture implements AutoCloseable {
                 models,
                 authorizer,
                 new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
-                new AnsweringBackends());
+                new AnsweringBackends(),
+                memory);
         var settings = new RestSettings(
                 "127.0.0.1",
                 0,
