@@ -66,17 +66,19 @@ public final class GnmiServer implements AutoCloseable {
         this.service = new GnmiService(services, settings, clock);
         this.tls = new ServerTls(TLS_LOOKS);
         var open = new OpenCalls();
+        var memory = new MessageMemory(services.memory());
         var builder = builder(credentials())
                 .addStreamTracerFactory(open)
-                .addService(
-                        ServerInterceptors.intercept(GrpcServers.service(service), new AuthInterceptor(authenticator)));
+                .addStreamTracerFactory(memory)
+                .addService(ServerInterceptors.intercept(
+                        GrpcServers.service(service), memory, new AuthInterceptor(authenticator)));
         for (BindableService one :
                 List.of(health.getHealthService(), ProtoReflectionServiceV1.newInstance(), reflectionOfOldClients())) {
             builder.addService(ServerInterceptors.intercept(GrpcServers.service(one), open));
         }
         for (BindableService other : others) {
-            builder.addService(
-                    ServerInterceptors.intercept(GrpcServers.service(other), new AuthInterceptor(authenticator), open));
+            builder.addService(ServerInterceptors.intercept(
+                    GrpcServers.service(other), memory, new AuthInterceptor(authenticator), open));
         }
         this.server = builder.build();
     }
@@ -108,7 +110,8 @@ public final class GnmiServer implements AutoCloseable {
      * @throws StartException when it cannot listen, or its certificate cannot be used
      */
     public static GnmiServer start(ServerConfig config, Edges core) throws IOException {
-        var services = new GnmiServices(core.models(), core.reads(), core.transactions(), core.southbound());
+        var services =
+                new GnmiServices(core.models(), core.reads(), core.transactions(), core.southbound(), core.memory());
         var server = new GnmiServer(
                 GnmiSettings.of(config),
                 services,

@@ -1,6 +1,7 @@
 package dev.trimtab.app.gnmi;
 
 import dev.trimtab.app.identity.Credentials;
+import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -57,9 +58,12 @@ final class GnmiFixture implements AutoCloseable {
                             .sources())),
             served(new Aether21Plugin().describe()));
 
+    static final int MEMORY = 1 << 30;
+
     final Targets targets;
     final TransactionService transactions;
     final GnmiServer server;
+    final RequestMemory memory = new RequestMemory(MEMORY);
     final ConfigStore store = ConfigStore.inMemory();
     /** Of the newest call, as the server sees it. */
     volatile Context call = Context.ROOT;
@@ -84,7 +88,7 @@ final class GnmiFixture implements AutoCloseable {
         transactions.start();
         southbound = new Southbound(store, targets, connector, clock, "test");
         southbound.start();
-        var services = new GnmiServices(models, new ReadService(targets, authorizer), transactions, southbound);
+        var services = new GnmiServices(models, new ReadService(targets, authorizer), transactions, southbound, memory);
         server = new GnmiServer(settings, services, this::authenticate, clock);
         server.start();
     }

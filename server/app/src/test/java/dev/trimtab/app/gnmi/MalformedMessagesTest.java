@@ -5,6 +5,7 @@ import static dev.trimtab.app.gnmi.Stream.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.proto.gnmi.SubscriptionList.Mode;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -70,6 +71,34 @@ class MalformedMessagesTest extends GnmiTest {
 
         assertThat(status.getCode()).isEqualTo(Code.INVALID_ARGUMENT);
         assertThat(status.getDescription()).contains("fields");
+    }
+
+    @Test
+    void messageWithMoreValuesThanTheServerHasMemoryForIsRefusedBeforeItIsParsed() {
+        byte[] commas = ",".repeat(GnmiFixture.MEMORY / 200).getBytes(StandardCharsets.US_ASCII);
+
+        Status status = sendAsAdmin("Set", commas);
+
+        assertThat(status.getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
+        assertThat(status.getDescription()).contains("MB of memory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"identity", "gzip"})
+    void largeMessageIsRefusedWhileOthersHoldTheMemory(String compression) {
+        byte[] large = new byte[100_000];
+        CallOptions options = CallOptions.DEFAULT.withCompression(compression);
+        try (RequestMemory.Lease others = fixture.memory.lease()) {
+            // This takes all that there is for large requests, so every earlier call has given its memory back.
+            await().ignoreExceptions().untilAsserted(() -> others.addBytes(GnmiFixture.MEMORY / 8 * 7 / 6));
+
+            Status status = RawBytes.send(client.blocking.getChannel(), "gnmi.gNMI/Set", options, true, large);
+
+            assertThat(status.getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
+            assertThat(status.getDescription()).contains("send it again later");
+            client.update(target, "/box/name", "\"small\"");
+        }
+        assertThat(sendAsAdmin("Set", large).getCode()).isEqualTo(Code.INVALID_ARGUMENT);
     }
 
     private Status sendAsAdmin(String method, byte[] message) {
