@@ -39,7 +39,9 @@ record JsonTextParser(JsonParser in, DocumentReader bounds) {
             }
             return node;
         } catch (JsonProcessingException e) {
-            String reason = e.getOriginalMessage().replaceAll("\\[Source: [^;]*; line: (\\d+)[^]]*]", "line $1");
+            String reason = e.getOriginalMessage()
+                    .replaceAll("\\[Source: [^;]*; line: (\\d+)[^]]*]", "line $1")
+                    .replaceFirst(": enable `.*| \\(not recognized as one since.*", ""); // hints for programmers
             throw new DocumentException(in.currentLocation().getLineNr(), "not JSON: " + reason, e);
         }
     }

@@ -22,6 +22,9 @@ final class YamlErrors {
                 || marked.getProblemMark().isEmpty()) {
             return new DocumentException(1, "not YAML: " + e.getMessage(), e);
         }
+        if (text.startsWith("//") || text.startsWith("/*") || text.startsWith("```")) {
+            return new DocumentException(1, "a comment with / or a Markdown fence is neither YAML nor JSON", e);
+        }
         Mark mark = marked.getProblemMark().get();
         String line = text.lines().skip(mark.getLine()).findFirst().orElse("");
         int begun = marked.getContextMark().orElse(mark).getLine() + 1;

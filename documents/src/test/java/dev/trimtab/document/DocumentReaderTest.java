@@ -67,6 +67,7 @@ class DocumentReaderTest {
             a: 1;a: 1             | 2 | 'a' is there twice
             {"a": 1,;"a": 1}      | 2 | 'a' is there twice
             {"a": 1;"b": 1}       | 2 | not JSON
+            // note;{"a": 1,;"b": 2} | 1 | a comment
             a: !vault x           | 1 | tag
             a: *.example.org      | 1 | needs quotes
             a: &secret            | 1 | needs quotes

@@ -38,7 +38,8 @@ final class ModelEntryResource {
         if (ctx.header(TagList.IF_MATCH) != null && models.find(id).isEmpty()) {
             throw TagList.failed("model " + id + " is not loaded");
         }
-        var body = new Value.Json(ctx.bodyAsBytes(), Media.ofBody(ctx).strict());
+        var body = new Value.Json(
+                Json.withoutByteOrderMark(ctx.bodyAsBytes()), Media.ofBody(ctx).strict());
         Operation operation = "*".equals(ctx.header("If-None-Match"))
                 ? new Operation.Create(TargetId.SYSTEM, path, body)
                 : new Operation.Replace(TargetId.SYSTEM, path, body);

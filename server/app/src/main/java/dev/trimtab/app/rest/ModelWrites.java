@@ -72,7 +72,8 @@ final class ModelWrites {
         if (!query.truth("create", false)) {
             request.place().entry().ifPresent(entry -> operations.add(new Operation.Require(request.target(), entry)));
         }
-        operations.addAll(MergePatch.operations(request.target(), request.place(), ctx.bodyAsBytes(), strict));
+        operations.addAll(MergePatch.operations(
+                request.target(), request.place(), Json.withoutByteOrderMark(ctx.bodyAsBytes()), strict));
         change(ctx, principal, request, operations, Created.NEVER, WriteOptions.of(ctx, query, settings));
     }
 
@@ -95,7 +96,8 @@ final class ModelWrites {
     }
 
     private static Value body(Context ctx) {
-        return new Value.Json(ctx.bodyAsBytes(), Media.ofBody(ctx).strict());
+        return new Value.Json(
+                Json.withoutByteOrderMark(ctx.bodyAsBytes()), Media.ofBody(ctx).strict());
     }
 
     /** The path of the entry in the body, whose keys say where it goes. */

@@ -25,7 +25,9 @@ import java.util.regex.Pattern;
 final class SettingsFile {
     private static final int BYTES_MAX = 1 << 20;
     private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1(\\s*[#;].*)?", Pattern.DOTALL);
-    private static final Pattern COMMENT = Pattern.compile("(^|\\s)[#;].*", Pattern.DOTALL);
+    private static final Pattern COMMENT = Pattern.compile("(^|[\\s\\h])[#;].*", Pattern.DOTALL);
+    /** With the no-break space, which comes along from web pages. */
+    private static final Pattern BLANKS_AROUND = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
     /** What the server creates if it is missing. Earlier releases took quotes and comments for a part of the name. */
     private static final Set<String> CREATED = Set.of("data", "data-key", "credentials", "plugins");
 
@@ -94,7 +96,7 @@ final class SettingsFile {
         }
         for (String key : parsed.stringPropertyNames()) {
             String literal = parsed.getProperty(key, "").strip();
-            String value = value(literal, number);
+            String value = value(BLANKS_AROUND.matcher(literal).replaceAll(""), number);
             if ((key + value).indexOf('\uFFFD') >= 0) {
                 throw wrong(number, "the file is not UTF-8; save it as UTF-8");
             }
@@ -117,7 +119,7 @@ final class SettingsFile {
         if (!literal.isEmpty() && "“”„‘’".indexOf(literal.charAt(0)) >= 0) {
             throw wrong(number, "the value has typographic quotes; write \" or none");
         }
-        return COMMENT.matcher(literal).replaceFirst("").strip();
+        return BLANKS_AROUND.matcher(COMMENT.matcher(literal).replaceFirst("")).replaceAll("");
     }
 
     /** What an earlier release made under the literal name stays in use until the operator renames it. */

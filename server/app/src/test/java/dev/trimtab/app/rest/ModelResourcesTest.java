@@ -122,6 +122,15 @@ final class ModelResourcesTest {
     }
 
     @Test
+    void bodyMayBeginWithAByteOrderMark() {
+        assertThat(rest.put(VIDEO, "\uFEFF{'qci': 2, 'arp': 3}").status()).isIn(200, 201);
+        assertThat(rest.patch(VIDEO, "\uFEFF{'qci': 4}").status()).isEqualTo(200);
+        assertThat(rest.patch(VIDEO, "\uFEFF{'arp': null}").status()).isEqualTo(200);
+
+        assertThat(rest.get(VIDEO + "/qci").text()).isEqualTo("4");
+    }
+
+    @Test
     void patchMergesAndNullDeletes() {
         rest.put(
                 APPLICATION,

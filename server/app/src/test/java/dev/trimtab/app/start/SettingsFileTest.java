@@ -38,6 +38,7 @@ class SettingsFileTest {
                 "data='vault' # the big disk",
                 "data = vault   # the big disk, D:\\",
                 "data = vault ; the big disk",
+                "data =\u00A0vault\u00A0# from a web page",
                 "\uFEFFdata: vault\r\n",
                 "! a comment \\\ndata vault",
                 "data = va\\\n   ult"

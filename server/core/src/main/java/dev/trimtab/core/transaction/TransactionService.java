@@ -148,6 +148,7 @@ public final class TransactionService implements AutoCloseable {
         try {
             CommitResult result = carryOut(command, key, abandoned);
             audit.done(command, action, result);
+            QuotedKeys.warn(command);
             return result;
         } catch (FailureException e) {
             audit.failed(command, action, e.failure(), isHidden(command));
