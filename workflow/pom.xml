@@ -19,6 +19,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

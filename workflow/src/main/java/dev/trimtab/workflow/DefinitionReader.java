@@ -40,7 +40,7 @@ final class DefinitionReader {
             throw new FaultyDefinitionException(
                     List.of(new Fault(1, "a definition has at most " + Definition.CHARS_MAX + " characters")));
         }
-        Yaml root = Yaml.read(yaml);
+        Yaml root = Yaml.read(yaml, faults.dialect());
         faults.allow(root, Set.of("document", "input", "do", "output", "schedule"), "a workflow");
         Definition.Document document = document(root);
         tasks.outermost(faults.require(root, "do"), DO);

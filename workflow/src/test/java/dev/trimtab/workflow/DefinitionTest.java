@@ -60,10 +60,10 @@ class DefinitionTest {
                 "do: [{a: {run: {shell: {command: ls}}}}] | line 2: 'shell' is not supported in 'run'; only workflows"
                         + " can be run",
                 "do: [{a: {set: {n: 1}}}, {a: {set: {n: 1}}}] | line 2: there are two tasks 'a'",
-                "do: [{a: &x {set: {n: 1}}}, *x] | aliases",
+                "do: [{a: &x {set: {n: 1}}}, *y] | alias",
                 "input: {schema: {document: {type: text}}} | line 2: 'type' is none of",
                 "input: {schema: {document: {type: string, pattern: x}}} | line 2: 'pattern' is not supported",
-                "do: [{a: {set: {n: 1} | line 3: this is no YAML",
+                "do: [{a: {set: {n: 1} | line 3: not YAML",
             })
     void aMistakeIsToldWithItsLine(String tasks, String told) {
         String text = "document: {dsl: 1.0.0, namespace: test, name: example, version: 1.0.0}\n" + tasks + "\n";

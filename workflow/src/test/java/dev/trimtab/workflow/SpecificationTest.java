@@ -184,6 +184,16 @@ class SpecificationTest {
     }
 
     @Test
+    void definitionsAreYaml12AndOldInstancesKeepTheirValues() {
+        String tasks = "do: [{a: {set: {on: True, imsi: 001010000000001, mask: 0x10, land: NO}}}]";
+
+        assertThat(engine(tasks).start(json("{}")).data())
+                .isEqualTo(json("{'on': true, 'imsi': '001010000000001', 'mask': 16, 'land': 'NO'}"));
+        assertThat(original(tasks).start(json("{}")).data())
+                .isEqualTo(json("{'on': 'True', 'imsi': 1010000000001, 'mask': '0x10', 'land': 'NO'}"));
+    }
+
+    @Test
     void anAbortedChangeIsNotMadeAgainByARetry() {
         var engine = engine("do: [{a: {call: trimtab.set, with: {operations: [{target: t, delete: /a}]}}}]");
         State made = Engine.made(engine.start(json("{}")));

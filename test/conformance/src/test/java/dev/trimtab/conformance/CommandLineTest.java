@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -428,6 +429,19 @@ class CommandLineTest {
         assertThat(json("get", "-t", "parts", "/traffic-class").findValues("description"))
                 .isEmpty();
         json("delete", "-t", "system", "/system/targets/target[name=parts]");
+    }
+
+    @Test
+    void argumentOutsideAsciiArrivesWithoutALocale() {
+        // The shell makes the bytes, whatever the locale of this JVM is.
+        String script = "LC_ALL=C \"$0\" diff -t acme '/traffic-class[traffic-class-id=town]/description'"
+                + " \"$(printf 'Z\\303\\274rich')\"";
+        var shell = new Program(
+                List.of("sh", "-c", script, Program.HOME.resolve("trimtab").toString()), trimtab.environment());
+
+        Program.Outcome outcome = shell.run();
+
+        assertThat(outcome.out()).as(outcome.err()).contains("Z\u00fcrich");
     }
 
     private static String write(String name, String text) throws IOException {
