@@ -124,6 +124,7 @@ final class MessageMemory extends ServerStreamTracer.Factory implements ServerIn
                     lease.addFields(
                             FieldBound.count(bytes, method.getMethodDescriptor().getInputType()));
                 }
+                lease.requireFreeHeap();
                 return bytes;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

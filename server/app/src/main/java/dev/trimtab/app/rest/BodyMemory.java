@@ -67,6 +67,7 @@ record BodyMemory(RequestMemory memory) implements Filter {
                 } else {
                     lease.addValues(values);
                     values = 0;
+                    lease.requireFreeHeap();
                 }
                 return count;
             } catch (RequestMemory.ExhaustedException e) {

@@ -1,6 +1,7 @@
 package dev.trimtab.app.start;
 
 import java.time.Duration;
+import java.util.function.LongPredicate;
 
 /**
  * Bounds the memory that the bodies of all requests hold together, over REST and gNMI. Thread-safe. See ADR 40.
@@ -14,8 +15,10 @@ public final class RequestMemory {
 
     /** For each byte: the body, the strings in it, the edits and the entry of the log. */
     private static final int BYTE_COST = 6;
-    /** For each value of JSON: its node, its path and its edit. */
+    /** For each value of JSON: its nodes in the tree of JSON and in that of the configuration. */
     private static final int VALUE_COST = 200;
+    /** An object may be an entry of a list, with a path and an edit of its own. One with two leaves was measured at 1,300 bytes. */
+    private static final int VALUES_PER_OBJECT = 4;
     /** For each field of a Protobuf message. */
     private static final int FIELD_COST = 80;
     /** Requests up to this cost may use the last eighth, so that large ones do not keep them out. */
@@ -23,16 +26,19 @@ public final class RequestMemory {
 
     private final long capacity;
     private final long largeCapacity;
+    private final LongPredicate isFree;
     private long used;
 
-    public RequestMemory(long capacity) {
+    /** @param isFree whether the heap has room for so many bytes beside what is stored on it; may block */
+    public RequestMemory(long capacity, LongPredicate isFree) {
+        this.isFree = isFree;
         this.capacity = capacity;
         this.largeCapacity = capacity - capacity / 8;
     }
 
     /** Half of the heap. The rest is for the configurations, for answers and for expressions. */
     public static RequestMemory ofHeap() {
-        return new RequestMemory(Runtime.getRuntime().maxMemory() / 2);
+        return new RequestMemory(Runtime.getRuntime().maxMemory() / 2, new FreeHeap());
     }
 
     /** A request gets no memory. */
@@ -58,10 +64,10 @@ public final class RequestMemory {
     }
 
     /** Counts the values in a piece of JSON from above: each follows a comma or a bracket. */
-    public static int values(byte[] json, int from, int to) {
-        int values = 0;
+    public static long values(byte[] json, int from, int to) {
+        long values = 0;
         for (int i = from; i < to; i++) {
-            values += json[i] == ',' || json[i] == '{' || json[i] == '[' ? 1 : 0;
+            values += json[i] == '{' ? VALUES_PER_OBJECT : json[i] == ',' || json[i] == '[' ? 1 : 0;
         }
         return values;
     }
@@ -89,6 +95,21 @@ public final class RequestMemory {
 
         public void addFields(long fields) {
             add(fields * FIELD_COST);
+        }
+
+        /** To be called before the request is parsed: refuses a large one if the configurations have filled the heap. */
+        public void requireFreeHeap() {
+            long wanted;
+            synchronized (RequestMemory.this) {
+                wanted = held > SMALL ? used : 0;
+            }
+            if (wanted > 0 && !isFree.test(wanted)) {
+                close();
+                throw new ExhaustedException(
+                        "the heap is too full for this request; send it again later or in smaller parts, delete"
+                                + " configuration, or give the server a larger heap",
+                        false);
+            }
         }
 
         private void add(long cost) {

@@ -63,7 +63,7 @@ final class GnmiFixture implements AutoCloseable {
     final Targets targets;
     final TransactionService transactions;
     final GnmiServer server;
-    final RequestMemory memory = new RequestMemory(MEMORY);
+    final RequestMemory memory = new RequestMemory(MEMORY, _ -> true);
     final ConfigStore store = ConfigStore.inMemory();
     /** Of the newest call, as the server sees it. */
     volatile Context call = Context.ROOT;

@@ -496,7 +496,7 @@ final class RefusalsTest {
 
     @Test
     void bodyThatNeedsMoreMemoryThanTheServerHasIsTooLarge() {
-        Answer refused = rest.put("/aether/v2.1.x/acme/traffic-class/dense", "[" + "1,".repeat(500_000) + "1]");
+        Answer refused = rest.put("/aether/v2.1.x/acme/traffic-class/dense", "[" + "{},".repeat(200_000) + "{}]");
 
         assertThat(refused.status()).isEqualTo(413);
         assertThat(refused.text()).contains("MB of memory");
@@ -507,7 +507,7 @@ final class RefusalsTest {
         String url = "/aether/v2.1.x/acme/traffic-class/roomy";
         String large = "{'qci': 1}" + " ".repeat(100_000);
         try (RequestMemory.Lease others = rest.memory.lease()) {
-            await().ignoreExceptions().untilAsserted(() -> others.addBytes((84 << 20) / 6));
+            await().ignoreExceptions().untilAsserted(() -> others.addBytes((140 << 20) / 6));
 
             Answer throttled = rest.put(url, large);
 
@@ -517,5 +517,21 @@ final class RefusalsTest {
         }
         assertThat(rest.put(url, large).status()).isBetween(200, 204);
         rest.delete(url);
+    }
+
+    @Test
+    void largeBodyIsThrottledWhenConfigurationsHaveFilledTheHeapAndASmallOneIsNot() {
+        String url = "/aether/v2.1.x/acme/traffic-class/tight";
+        rest.isHeapFree = false;
+        try {
+            Answer throttled = rest.put(url, "{'qci': 1}" + " ".repeat(100_000));
+
+            assertThat(throttled.status()).isEqualTo(429);
+            assertThat(throttled.text()).contains("the heap is too full");
+            assertThat(rest.put(url, "{'qci': 2}").status()).isBetween(200, 204);
+            assertThat(rest.delete(url).status()).isBetween(200, 204);
+        } finally {
+            rest.isHeapFree = true;
+        }
     }
 }

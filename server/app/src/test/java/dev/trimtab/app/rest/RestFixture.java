@@ -108,7 +108,8 @@ final class RestFixture implements AutoCloseable {
     /** Writes that the transaction service has allowed or refused. */
     final AtomicInteger writes = new AtomicInteger();
 
-    final RequestMemory memory = new RequestMemory(96 << 20);
+    volatile boolean isHeapFree = true;
+    final RequestMemory memory = new RequestMemory(160 << 20, _ -> isHeapFree);
     final ConfigStore store = ConfigStore.inMemory();
     private final TransactionService transactions;
     private final Workflows workflows;
