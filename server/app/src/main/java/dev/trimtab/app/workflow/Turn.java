@@ -74,7 +74,17 @@ final class Turn {
 
     /** Does it; false if the instance was changed by another server meanwhile. */
     boolean steer(Decision decision) {
-        state = decision.of(engine, state, now());
+        State.Pending pending = state.pending();
+        State next = decision.of(engine, state, now());
+        if (next.undoing()
+                && !state.undoing()
+                && pending != null
+                && pending.made()
+                && pending.effect() instanceof Effect.Change) {
+            // The change is committed and its answer was never noted, as after a crash. It has to be undone too.
+            next = decision.of(engine, answer(engine.retry(state, now()), earlier(pending)), now());
+        }
+        state = next;
         return save();
     }
 

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -206,5 +210,40 @@ final class WaitingTest {
 
         end(id, State.Status.COMPENSATED);
         assertThat(server.get("/traffic-class[traffic-class-id=*]")).isEmpty();
+    }
+
+    @Test
+    void aChangeIsUndoneAlsoIfTheServerStoppedBeforeItsAnswerWasStored() {
+        workflows.close();
+        server.define("cut", """
+            do:
+              - write:
+                  call: trimtab.set
+                  with: {operations: [{target: acme, create: '/traffic-class[traffic-class-id=cut]', value: {qci: 1}}]}
+                  metadata: {compensate: [{back: {call: trimtab.undo, with: {transaction: '${ .output.transaction }'}}}]}
+              - rest: {wait: PT1H}
+            """);
+        long before = server.store.lastIndex();
+        var stopping = (ConfigStore) Proxy.newProxyInstance(
+                ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("commit") && server.store.lastIndex() > before) {
+                        throw new Failure.Unavailable("the store", Duration.ofDays(1)).asException();
+                    }
+                    return method.invoke(server.store, arguments);
+                });
+        String id;
+        try (Workflows first = server.engine(stopping)) {
+            id = first.start(Configured.ANN, "cut", null, JsonNodeFactory.instance.objectNode())
+                    .id();
+            await().until(() -> server.store.lastIndex() > before);
+        }
+
+        try (Workflows second = server.engine(server.store)) {
+            second.cancel(Configured.ANN, id, true, "not wanted");
+
+            end(id, State.Status.COMPENSATED);
+            assertThat(server.get("/traffic-class[traffic-class-id=cut]").isNull())
+                    .isTrue();
+        }
     }
 }
