@@ -112,6 +112,13 @@ final class Budget {
         Thread.yield();
     }
 
+    /** For work that turns out to be large before it is charged. */
+    void requirePermit() {
+        if (!hasPermit) {
+            acquirePermit();
+        }
+    }
+
     private void acquirePermit() {
         LARGE.acquireUninterruptibly();
         hasPermit = true;

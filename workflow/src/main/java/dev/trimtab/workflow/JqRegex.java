@@ -88,11 +88,11 @@ final class JqRegex {
 
     private List<Span> find(boolean all) {
         List<Span> matches = new ArrayList<>();
-        Matcher matcher = pattern.regex.matcher(text);
         int offset = 0;
         do {
             budget.step();
-            if (!RegexWatchdog.search(matcher, offset, text.length)) {
+            Matcher matcher = RegexWatchdog.search(pattern.regex, text, offset);
+            if (matcher == null) {
                 break;
             }
             Span match = span(matcher);

@@ -1,6 +1,9 @@
 package dev.trimtab.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +72,17 @@ public final class JsonSize {
             }
             return;
         }
+        // A changed copy has its members in the same order, which saves looking them up.
+        Iterator<Map.Entry<String, JsonNode>> parallel =
+                base == null ? Collections.emptyIterator() : base.properties().iterator();
         for (var member : value.properties()) {
+            if (parallel.hasNext()) {
+                Map.Entry<String, JsonNode> other = parallel.next();
+                if (isSame(member.getValue(), other.getValue())
+                        && member.getKey().equals(other.getKey())) {
+                    continue;
+                }
+            }
             JsonNode before = base == null ? null : base.get(member.getKey());
             if (before == null && chars <= charsMax) {
                 chars += chars(member.getKey());

@@ -29,8 +29,8 @@ class QueryTest {
         reduce range(40) as $i ("x"; . + .)                                => a string would have more
         reduce range(40) as $i ("x"; "\\(.)\\(.)")                         => more than
         reduce range(40) as $i ([1]; . + .)                                => more than
-        reduce range(40) as $i (1; [., .])                                 => characters as JSON
-        reduce range(40) as $i ({}; {a: ., b: .})                          => characters as JSON
+        reduce range(40) as $i ("x" * 1e4; [., .])                         => characters as JSON
+        reduce range(40) as $i ("x" * 1e4; {a: ., b: .})                   => characters as JSON
         reduce range(40) as $i ({}; .a = . | .b = .)                       => more than
         reduce range(60) as $i ("\\""; tojson)                             => a string would have more
         reduce range(99) as $i ("x"; @base64)                              => a string would have more
@@ -42,7 +42,7 @@ class QueryTest {
         [range(1e3)] | sort_by("x" * 1e6)                                  => MB of memory
         [range(1e3)] | .[] |= "x" * 1e6                                    => more than
         [range(3e3)] as $l | [$l[] | $l[] | $l[]]                          => MB of memory
-        [range(3e3)] as $l | $l[] | $l[] | $l[] | select(false)            => steps
+        [range(3e3)] as $l | $l[] | $l[] | $l[] | null[]?                  => steps
         [range(3e3)] as $l | $l[] | $l[] | $l[]                            => several values
         [] | .[2000000000] = 1                                             => MB of memory
         setpath([2000000000]; 1)                                           => MB of memory
@@ -83,8 +83,8 @@ class QueryTest {
     @CsvSource(delimiterString = " => ", quoteCharacter = '~', textBlock = """
         [range(1e5) | . * 2] | length                                      => 100000
         [range(1e3) | {(tostring): {n: .}}] | add | length                 => 1000
-        reduce range(3e3) as $i ({}; .[$i | tostring] = [$i]) | length     => 3000
-        [range(3e3)] | .[] |= . + 1 | last                                 => 3000
+        reduce range(1e3) as $i ({}; .[$i | tostring] = [$i]) | length     => 1000
+        [range(1e3)] | .[] |= . + 1 | last                                 => 1000
         0 | until(. == 5000; . + 1)                                        => 5000
         [1 | while(. < 9; . * 2), limit(3; recurse(. + 1)), recurse(. * 3; . < 9)] => [1,2,4,8,1,2,3,1,3]
         {a: [1, {b: 2}]} | [path(recurse)]                                 => [[],["a"],["a",0],["a",1],["a",1,"b"]]

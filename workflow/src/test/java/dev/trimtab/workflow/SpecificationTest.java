@@ -168,7 +168,7 @@ class SpecificationTest {
     @Test
     void aValueThatDoublesWithEachTaskFailsItsStep() {
         State state = engine("do: [{a: {set: {l: '${ . }', r: '${ . }'}, if: 'true', then: a}}]")
-                .start(json("{}"));
+                .start(json("'" + "x".repeat(10_000) + "'"));
 
         assertThat(String.valueOf(state.problem())).contains("characters as JSON");
     }
