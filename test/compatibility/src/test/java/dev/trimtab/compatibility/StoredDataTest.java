@@ -168,7 +168,7 @@ class StoredDataTest {
 
     private void assertHistory(Clients clients) throws IOException {
         JsonNode recorded = expected("transactions").required("transactions");
-        int newest = recorded.get(0).required("index").asInt();
+        int newest = recorded.get(0).required("transaction").asInt();
         JsonNode present =
                 get(clients, "/api/v1/transactions?before=" + (newest + 1)).required("transactions");
         assertThat(present).hasSize(newest);
