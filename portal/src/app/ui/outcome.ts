@@ -21,11 +21,13 @@ export class Outcome {
   protected readonly outcome = computed(() => outcomeOf(this.transaction()));
 }
 
-function outcomeOf({ targets }: Transaction): { tone: Tone; text: string } {
+function outcomeOf({ targets, 'undone-by': undoneBy }: Transaction): { tone: Tone; text: string } {
+  if (undoneBy) return { tone: 'neutral', text: `refused, undone by ${undoneBy}` };
   const withBackend = targets.filter(target => target.status);
   for (const status of ['refused', 'unreachable', 'pending', 'superseded'] as const) {
     const names = withBackend.filter(target => target.status === status).map(target => target.target);
     if (names.length) return { tone: WORDS[status].tone, text: `${WORDS[status].text} ${names.length > 2 ? `${names.length} targets` : names.join(' and ')}` };
   }
+  if (withBackend.some(target => target.reason)) return { tone: 'waiting', text: 'applied, with exceptions' };
   return withBackend.length ? { tone: 'good', text: 'applied everywhere' } : { tone: 'good', text: 'committed' };
 }

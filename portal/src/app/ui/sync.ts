@@ -7,6 +7,7 @@ const WORDS: Record<SyncState, { tone: Tone; text: string }> = {
   'in-sync': { tone: 'good', text: 'in effect' },
   drifted: { tone: 'waiting', text: 'changed at the backend' },
   pending: { tone: 'waiting', text: 'being applied' },
+  'not-verified': { tone: 'waiting', text: 'not verified' },
   refused: { tone: 'bad', text: 'refused' },
   unreachable: { tone: 'waiting', text: 'waiting for a connection' },
 };

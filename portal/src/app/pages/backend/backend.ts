@@ -27,6 +27,13 @@ const WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: stri
   unreachable: { tone: 'bad', text: 'does not answer' },
 };
 
+/** What the reason of a state is about. */
+const HEADINGS: Partial<Record<string, string>> = {
+  refused: 'It refuses the configuration',
+  drifted: 'It differs from the configuration',
+  'not-verified': 'It is not known whether it has the configuration',
+};
+
 /** No event tells of a difference. Each look asks the backend. */
 const DRIFT_PACE = 10_000;
 
@@ -55,6 +62,7 @@ export class BackendPage {
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);
   protected readonly words = WORDS;
+  protected readonly headings = HEADINGS;
   protected readonly attempt = new Attempt();
   readonly target = input.required<string>();
 

@@ -43,6 +43,7 @@ export class StuckTarget {
     if (sync === 'refused') return `Its backend does not take the configuration: ${answer}`;
     if (sync === 'unreachable') return `The server keeps the configuration and sends it when there is a connection. ${answer}`;
     if (sync === 'drifted') return 'Somebody has changed its backend. You can correct that, or take it over.';
+    if (sync === 'not-verified') return `It is not known whether its backend has the configuration: ${answer}`;
     return 'Its backend has not confirmed the configuration yet.';
   });
 }

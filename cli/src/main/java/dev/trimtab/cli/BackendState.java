@@ -25,6 +25,10 @@ final class BackendState {
         int differences = state.path("drift").path("differences").asInt();
         fact(facts, "drift", differences == 0 ? "" : "differences: " + differences);
         state.path("module-difference").forEach(one -> fact(facts, "differs", Plain.of(one)));
+        state.path("left-behind").forEach(one -> fact(facts, "left behind", Plain.of(one)));
+        if (!state.path("master-arbitration").asBoolean(true)) {
+            fact(facts, "arbitration", "none: the backend would not refuse a server that has been replaced");
+        }
         List<String> lines =
                 new ArrayList<>(facts.lines().subList(1, facts.lines().size()));
         if (!state.path("system").isEmpty()) {

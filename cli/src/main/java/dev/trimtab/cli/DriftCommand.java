@@ -61,6 +61,7 @@ final class DriftCommand implements Callable<Integer> {
             } else {
                 JsonNode drift = api.send(ApiRequest.get(url)).body();
                 output.print(drift, () -> lines(drift));
+                return drift.path("known").asBoolean() ? ExitCode.OK : ExitCode.NO_VERDICT;
             }
             return ExitCode.OK;
         }

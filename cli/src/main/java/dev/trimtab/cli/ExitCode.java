@@ -21,7 +21,7 @@ final class ExitCode {
         meanings.put(" " + OK, "done");
         meanings.put(" " + REFUSED, "the server refused it, or you did when you were asked");
         meanings.put(" " + USAGE, "the command line or a file that it names is wrong; nothing was changed");
-        meanings.put(" " + NO_VERDICT, "no server answers, or what became of the change is not known");
+        meanings.put(" " + NO_VERDICT, "no server answers, or the outcome is not known");
         return Collections.unmodifiableMap(meanings);
     }
 }

@@ -5,13 +5,13 @@ import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Pages;
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -105,7 +105,7 @@ final class TransactionsCommand implements Callable<Integer> {
                     Plain.time(each.path("time")),
                     Plain.of(each.path("principal")),
                     String.join(", ", each.path("targets").findValuesAsText("target")),
-                    String.join(", ", new TreeSet<>(each.path("targets").findValuesAsText("status"))),
+                    ChangeText.backends(each),
                     Plain.of(each.path("comment"))));
         }
         List<String> lines = new ArrayList<>(table.lines());
@@ -127,6 +127,9 @@ final class TransactionsCommand implements Callable<Integer> {
         String comment = Plain.of(one.path("comment"));
         if (!comment.isEmpty()) {
             lines.add("comment     " + comment);
+        }
+        if (one.has("undone-by")) {
+            lines.add("backends    " + ChangeText.backends(one));
         }
         lines.addAll(printer.difference(one.path("targets")));
         return lines;

@@ -3,6 +3,7 @@ package dev.trimtab.cli.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 
 /** What a change led to, or would lead to, as the API's document says it; for people. */
 public final class ChangeText {
@@ -31,6 +32,13 @@ public final class ChangeText {
         lines.add("transaction " + Plain.of(change.path("transaction")) + " committed");
         change.path("targets").forEach(target -> lines.add("  " + target(target)));
         return lines;
+    }
+
+    /** What became of a transaction at all its backends: {@code applied}, or {@code refused, undone by 8}. */
+    public static String backends(JsonNode transaction) {
+        return transaction.has("undone-by")
+                ? "refused, undone by " + Plain.of(transaction.path("undone-by"))
+                : String.join(", ", new TreeSet<>(transaction.path("targets").findValuesAsText("status")));
     }
 
     /** {@code acme: revision 3, applied}. */

@@ -59,6 +59,14 @@ final class LemmingDevice implements AutoCloseable {
         return port;
     }
 
+    /** A client of its own, which waits while the device starts. */
+    gNMIGrpc.gNMIBlockingStub stub(Duration deadline) {
+        channel.resetConnectBackoff();
+        return gNMIGrpc.newBlockingStub(channel)
+                .withWaitForReady()
+                .withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     void stop() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }

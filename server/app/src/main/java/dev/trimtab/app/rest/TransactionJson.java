@@ -28,6 +28,10 @@ final class TransactionJson {
     ObjectNode entry(History.Entry entry, boolean withEdits) {
         Transaction transaction = entry.transaction();
         ObjectNode json = head(transaction);
+        entry.results().stream()
+                .filter(result -> result.undoneBy() > 0)
+                .findFirst()
+                .ifPresent(refusal -> json.put("undone-by", refusal.undoneBy()));
         ArrayNode list = json.putArray("targets");
         transaction.targets().forEach((target, change) -> {
             ObjectNode part = list.addObject().put("target", target.value());

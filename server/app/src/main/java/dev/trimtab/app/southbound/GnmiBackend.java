@@ -5,10 +5,12 @@ import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.southbound.Backend;
+import dev.trimtab.core.southbound.Backend.Reading;
 import dev.trimtab.core.southbound.BackendChange;
 import dev.trimtab.core.southbound.BackendRefusedException;
 import dev.trimtab.core.southbound.BackendUnavailableException;
 import dev.trimtab.core.southbound.Follower;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.Encoding;
@@ -16,6 +18,7 @@ import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.ext.Extension;
@@ -28,24 +31,34 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One target's backend behind a connection. */
 final class GnmiBackend implements Backend {
+    private static final Logger log = LoggerFactory.getLogger(GnmiBackend.class);
+    /** How gRPC's libraries say that a message is too large. The same code also means "busy", which passes. */
+    private static final Pattern TOO_LARGE =
+            Pattern.compile("(?i)larger than max|exceeds maximum size|too (large|big|long)");
+
     private final TargetId target;
     private final GnmiConnection connection;
     private final Duration timeout;
-    private volatile boolean masterArbitration = true;
+    private final long messageBytesMax;
+    private volatile long sessionWithoutArbitration = -1;
     private @Nullable Capabilities capabilities;
 
     /** What the backend said in one session: its modules, or why it does not tell them. */
     private record Capabilities(
             long session, List<Module> modules, @Nullable String refusal) {}
 
-    GnmiBackend(TargetId target, GnmiConnection connection, Duration timeout) {
+    GnmiBackend(TargetId target, GnmiConnection connection, ConnectionSettings settings) {
         this.target = target;
         this.connection = connection;
-        this.timeout = timeout;
+        this.timeout = settings.requestTimeout();
+        this.messageBytesMax = settings.messages().bytesMax();
     }
 
     @Override
@@ -59,23 +72,63 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
+    public boolean arbitrates() {
+        return sessionWithoutArbitration != session();
+    }
+
+    @Override
     public void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
         try {
-            call(request(change));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED || !masterArbitration) {
-                throw translated(e);
+            if (arbitrates()) {
+                setWithTerm(change);
+            } else {
+                call(request(change, false));
             }
-            // A plain device without master arbitration: it has no other master to be fenced from.
-            masterArbitration = false;
-            set(change);
+        } catch (StatusRuntimeException e) {
+            throw translated(e);
         }
     }
 
-    private void call(SetRequest request) {
-        var answer = gNMIGrpc.newBlockingStub(connection.channel())
-                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .set(request);
+    /**
+     * UNIMPLEMENTED may have any cause, and a proxy says it while its backend restarts. A device counts as one without master arbitration
+     * only if it says so twice and then takes the same Set without the term, and only for this session.
+     */
+    private void setWithTerm(BackendChange change) throws BackendRefusedException {
+        long session = session();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                call(request(change, true));
+                return;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                    throw e;
+                }
+            }
+        }
+        call(request(change, false));
+        sessionWithoutArbitration = session;
+        log.atWarn()
+                .addKeyValue("target", target)
+                .log("the backend has no master arbitration: changes are sent without the term");
+    }
+
+    private void call(SetRequest request) throws BackendRefusedException {
+        if (request.getSerializedSize() > messageBytesMax) {
+            throw tooLarge(request, "connection/message-bytes-max is " + messageBytesMax);
+        }
+        SetResponse answer;
+        try {
+            answer = gNMIGrpc.newBlockingStub(connection.channel())
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .set(request);
+        } catch (StatusRuntimeException e) {
+            String reason = String.valueOf(e.getStatus().getDescription());
+            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
+                    && TOO_LARGE.matcher(reason).find()) {
+                throw tooLarge(request, reason);
+            }
+            throw e;
+        }
         int operations = request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount();
         // OK is for all operations or none. Some devices do not list them.
         if (answer.getResponseCount() > 0 && answer.getResponseCount() != operations) {
@@ -83,6 +136,12 @@ final class GnmiBackend implements Backend {
                     .withDescription("the answer names " + answer.getResponseCount() + " operations of " + operations)
                     .asRuntimeException();
         }
+    }
+
+    private static BackendRefusedException tooLarge(SetRequest request, String limit) {
+        return new BackendRefusedException("the Set has " + request.getSerializedSize()
+                + " bytes, more than the backend takes (" + limit + "). Make the change smaller, or for a device set"
+                + " connection/message-bytes-max and connection/send-in-parts");
     }
 
     private static SetRequest.Builder operations(BackendChange change) {
@@ -93,7 +152,7 @@ final class GnmiBackend implements Backend {
         return request;
     }
 
-    private SetRequest request(BackendChange change) {
+    private SetRequest request(BackendChange change, boolean withTerm) {
         SetRequest.Builder request =
                 operations(change).setPrefix(Path.newBuilder().setTarget(target.value()));
         BackendChange.Reminder reminder = change.reminder();
@@ -102,7 +161,7 @@ final class GnmiBackend implements Backend {
             reminder.earlier().forEach(back -> message.addEarlier(operations(back)));
             request.addExtension(SetExtension.of(message.build()));
         }
-        if (masterArbitration) {
+        if (withTerm) {
             request.addExtension(Extension.newBuilder()
                     .setMasterArbitration(MasterArbitration.newBuilder()
                             .setElectionId(Uint128.newBuilder().setLow(change.term()))));
@@ -209,8 +268,17 @@ final class GnmiBackend implements Backend {
                     UNIMPLEMENTED -> throw new BackendRefusedException(reason);
             case UNAUTHENTICATED ->
                 new BackendUnavailableException("the backend does not accept the server's credentials: " + reason);
-            case OK, CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, INTERNAL, UNAVAILABLE, DATA_LOSS ->
-                new BackendUnavailableException(reason);
+            case UNKNOWN -> {
+                if (status.getCause() == null) { // the backend's own answer: servers in Go give it for any plain error
+                    throw new BackendRefusedException(reason);
+                }
+                yield new BackendUnavailableException(reason, true);
+            }
+            case CANCELLED, DEADLINE_EXCEEDED -> new BackendUnavailableException(reason, true);
+            case UNAVAILABLE -> // of a broken connection, or the backend's own answer
+                new BackendUnavailableException(
+                        reason, status.getCause() != null || reason.startsWith("Network closed"));
+            case OK, RESOURCE_EXHAUSTED, INTERNAL, DATA_LOSS -> new BackendUnavailableException(reason);
         };
     }
 

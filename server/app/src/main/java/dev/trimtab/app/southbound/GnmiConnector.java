@@ -33,6 +33,6 @@ public final class GnmiConnector implements Connector {
         var connection =
                 new GnmiConnection(new Dialer(settings, contexts, credentials, messageBytesMax, reports), onSession);
         connection.dial();
-        return new GnmiBackend(target, connection, settings.requestTimeout());
+        return new GnmiBackend(target, connection, settings);
     }
 }

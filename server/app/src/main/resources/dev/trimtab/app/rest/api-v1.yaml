@@ -1805,12 +1805,17 @@ components:
       description: What the server observes of the target's backend.
       properties:
         connection: {type: string, enum: [none, connecting, connected]}
-        sync: {type: string, enum: [none, in-sync, drifted, pending, refused, unreachable]}
+        sync: {type: string, enum: [none, in-sync, drifted, pending, refused, unreachable, not-verified]}
         intended-revision: {type: string}
         applied-revision: {type: string}
         last-error: {type: string}
         last-contact: {type: string, format: date-time}
         term: {type: string}
+        master-arbitration: {type: boolean, description: Whether the backend takes the term with each change.}
+        left-behind:
+          type: array
+          description: Paths of entries that were deleted here and are still on the device, because others have configured something in them.
+          items: {type: string}
         module-difference:
           type: array
           description: What differs between the model and the modules that the backend says it has, a sentence each.
@@ -1977,6 +1982,7 @@ components:
         time: {type: string, format: date-time}
         principal: {type: string, description: Who made it.}
         comment: {type: string, description: Why; may be empty.}
+        undone-by: {type: integer, format: int64, description: The transaction that undid this one after a backend had refused it.}
         targets: {type: array, items: {$ref: '#/components/schemas/TransactionTarget'}}
     TransactionTarget:
       type: object
@@ -1987,7 +1993,7 @@ components:
         version: {type: string}
         revision: {type: integer, format: int64, description: The revision that the target came to.}
         status: {type: string, enum: [applied, refused, superseded, pending, unreachable], description: What became of it at the backend; left out where there is none.}
-        reason: {type: string, description: Why the backend refused it.}
+        reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
         migrated: {$ref: '#/components/schemas/ApiMigrated'}
     TransactionRequest:

@@ -247,7 +247,8 @@ class ConnectionTest {
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(20),
                 false,
-                ConnectionSettings.Drift.DEFAULT);
+                ConnectionSettings.Drift.DEFAULT,
+                ConnectionSettings.Messages.UNBOUNDED);
         backend = new GnmiConnector(folder, 1 << 20).connect(new TargetId("leaf"), settings, () -> {});
     }
 }

@@ -9,6 +9,7 @@ import dev.trimtab.core.southbound.Backend;
 import dev.trimtab.core.southbound.Backend.Reading;
 import dev.trimtab.core.southbound.BackendChange;
 import dev.trimtab.core.southbound.BackendRefusedException;
+import dev.trimtab.core.southbound.BackendUnavailableException;
 import dev.trimtab.core.southbound.Follower;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.Path;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,7 @@ class GnmiBackendTest {
 
     private final List<SetRequest> sets = new CopyOnWriteArrayList<>();
     private volatile boolean subscribes = true;
+    private volatile Function<SetRequest, Status> judge = _ -> Status.OK;
     private Server device;
     private Backend backend;
 
@@ -51,6 +54,11 @@ class GnmiBackendTest {
         @Override
         public void set(SetRequest request, StreamObserver<SetResponse> answer) {
             sets.add(request);
+            Status status = judge.apply(request);
+            if (!status.isOk()) {
+                answer.onError(status.asRuntimeException());
+                return;
+            }
             answer.onNext(SetResponse.getDefaultInstance());
             answer.onCompleted();
         }
@@ -100,14 +108,19 @@ class GnmiBackendTest {
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(20),
                 false,
-                ConnectionSettings.Drift.DEFAULT);
+                ConnectionSettings.Drift.DEFAULT,
+                ConnectionSettings.Messages.UNBOUNDED);
         backend = new GnmiConnector(java.nio.file.Path.of("none"), 1 << 20)
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);
     }
 
     private Server device(int port) throws IOException {
-        return NettyServerBuilder.forPort(port).addService(new Device()).build().start();
+        return NettyServerBuilder.forPort(port)
+                .maxInboundMessageSize(100_000)
+                .addService(new Device())
+                .build()
+                .start();
     }
 
     @AfterEach
@@ -127,6 +140,54 @@ class GnmiBackendTest {
             assertThat(set.getUpdate(0).getPath()).isEqualTo(GnmiPaths.encode(PORT));
             assertThat(set.getReplaceCount()).isZero();
         });
+    }
+
+    private static BackendChange change(int bytes) {
+        return new BackendChange(1, List.of(), List.of(), List.of(new BackendChange.Update(PORT, new byte[bytes])));
+    }
+
+    @Test
+    void answerWithTheCodeUnknownIsARefusal() {
+        judge = _ -> Status.UNKNOWN.withDescription("vlan 5000 is out of range");
+
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> backend.set(change(2)))
+                .withMessage("vlan 5000 is out of range");
+    }
+
+    @Test
+    void setAboveTheMessageLimitIsRefusedAndABusyDeviceIsNot() {
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> backend.set(change(200_000)))
+                .withMessageContainingAll("more than the backend takes", "100000", "send-in-parts");
+
+        judge = _ -> Status.RESOURCE_EXHAUSTED.withDescription("too many sessions");
+        assertThatExceptionOfType(BackendUnavailableException.class).isThrownBy(() -> backend.set(change(2)));
+    }
+
+    @Test
+    void unimplementedForAnotherCauseLeavesMasterArbitrationOn() throws Exception {
+        judge = _ -> Status.UNIMPLEMENTED.withDescription("this path is not supported");
+        assertThatExceptionOfType(BackendRefusedException.class).isThrownBy(() -> backend.set(change(2)));
+        sets.clear();
+        judge = _ -> sets.size() == 1 ? Status.UNIMPLEMENTED : Status.OK; // a proxy, once
+
+        backend.set(change(2));
+
+        assertThat(backend.arbitrates()).isTrue();
+        assertThat(sets).allMatch(set -> set.getExtension(0).hasMasterArbitration());
+    }
+
+    @Test
+    void deviceWithoutMasterArbitrationGetsSetsWithoutTheTerm() throws Exception {
+        judge = set -> set.getExtensionCount() > 0 ? Status.UNIMPLEMENTED : Status.OK;
+        backend.set(change(2));
+        sets.clear();
+
+        backend.set(change(2));
+
+        assertThat(backend.arbitrates()).isFalse();
+        assertThat(sets).singleElement().matches(set -> set.getExtensionCount() == 0);
     }
 
     @Test

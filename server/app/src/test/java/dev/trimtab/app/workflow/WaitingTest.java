@@ -97,7 +97,8 @@ final class WaitingTest {
                 TargetResult.Status.APPLIED,
                 Instant.now(),
                 "",
-                isSkipped ? Skipped.before(later.revision(), List.of()) : Skipped.NONE)));
+                isSkipped ? Skipped.before(later.revision(), List.of()) : Skipped.NONE,
+                0)));
 
         assertThat(end(id, State.Status.COMPLETED).data().path("outcome").asText())
                 .isEqualTo(isSkipped ? "superseded" : "applied");

@@ -1,109 +1,171 @@
 package dev.trimtab.core.southbound;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.trimtab.core.southbound.BackendChange.Update;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.schema.ChoiceStep;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerChild;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /**
  * What a backend that others configure too needs to come to an intended configuration: the deletes of what this server has set and
  * wants no more, and updates, which leave everything else as it is.
+ *
+ * <p>An ordered list never travels inside an update of its parent while the device has some of its entries. Devices built on ygot append
+ * such entries and refuse them as duplicates, and others would keep their old order. Source: ADR 15.
  */
 final class Amendment {
-    private Amendment() {}
+    private final DeviceReads device;
+    private final List<TargetSnapshot> held;
+    private final TargetSnapshot intended;
+    /** Whether the backend has one of {@link #held}, node by node; otherwise it may have lost any of it. */
+    private final boolean hasHeld;
+
+    private final OwnDeletes deletes;
+    private final List<Path> moved = new ArrayList<>();
+    private final List<Update> updates = new ArrayList<>();
+
+    private Amendment(Backend backend, List<TargetSnapshot> held, TargetSnapshot intended, boolean hasHeld) {
+        this.device = new DeviceReads(backend);
+        this.held = held;
+        this.intended = intended;
+        this.hasHeld = hasHeld;
+        this.deletes = new OwnDeletes(device, held, intended);
+    }
 
     /**
      * Everything that is intended, since the backend may have lost any of it.
      *
      * @param held every configuration of which the backend may have something
+     * @throws BackendRefusedException when entries cannot be moved without losing what others have configured
      */
-    static BackendChange whole(long term, List<TargetSnapshot> held, TargetSnapshot intended, Backend backend)
-            throws BackendUnavailableException {
-        var deletes = new OwnDeletes(backend, held, intended);
-        deletes.add(Path.ROOT);
-        Instance root = Instance.root(intended.model());
-        List<Update> updates = intended.read(root.id())
-                .filter(node -> !((DataContainerNode) node).isEmpty())
-                .map(node -> List.of(update(root, node)))
-                .orElse(List.of());
-        return new BackendChange(term, deletes.paths(), List.of(), updates);
+    static Amendment whole(List<TargetSnapshot> held, TargetSnapshot intended, Backend backend)
+            throws BackendRefusedException, BackendUnavailableException {
+        var amendment = new Amendment(backend, held, intended, false);
+        amendment.add(Path.ROOT);
+        return amendment;
     }
 
     /**
      * The difference at the nodes that changed since.
      *
-     * @param applied what the backend has of ours
-     * @param touched paths of every edit between the two snapshots
+     * @param held what the backend has of ours; several where it is not known which changes reached it
+     * @param touched paths of every edit from one of them to {@code intended}
+     * @throws BackendRefusedException as {@link #whole}
      */
-    static BackendChange between(
-            long term, TargetSnapshot applied, TargetSnapshot intended, List<Path> touched, Backend backend)
-            throws BackendUnavailableException {
-        var deletes = new OwnDeletes(backend, List.of(applied), intended);
-        List<Update> updates = new ArrayList<>();
-        for (Path place : Touched.places(applied, intended, touched)) {
-            deletes.add(place);
-            Instance at = PathResolver.resolve(intended.model(), place);
-            intended.read(at.id())
-                    .filter(node ->
-                            isMoved(at) || !node.equals(applied.read(at.id()).orElse(null)))
-                    .ifPresent(node -> updates.add(update(at, node)));
+    static Amendment between(List<TargetSnapshot> held, TargetSnapshot intended, List<Path> touched, Backend backend)
+            throws BackendRefusedException, BackendUnavailableException {
+        var amendment = new Amendment(backend, held, intended, true);
+        for (Path place : Touched.outermost(Touched.places(intended.model(), touched, amendment::placesEntries))) {
+            amendment.add(place);
         }
-        return new BackendChange(term, deletes.paths(), List.of(), updates);
+        return amendment;
     }
 
-    /** Lists as a whole are only touched where the user moved entries, which equality does not see. */
-    private static boolean isMoved(Instance at) {
-        return at.schema().kind() == Kind.LIST && !at.isEntry();
+    BackendChange change(long term) {
+        return new BackendChange(
+                term, Stream.concat(deletes.paths().stream(), moved.stream()).toList(), List.of(), updates);
     }
 
-    /**
-     * Sends a container, or a list as a whole, within the entry or the root around it. gNMI has no path for a whole list, and devices
-     * whose schema leaves out the containers around lists have none for those.
-     */
-    private static Update update(Instance at, NormalizedNode node) {
-        SchemaNode schema = at.schema();
-        Path path = at.path();
-        NormalizedNode content = node;
-        boolean standsAlone = at.isEntry();
-        while (!standsAlone && (schema.kind() == Kind.CONTAINER || schema.kind() == Kind.LIST)) {
-            path = path.parent();
-            content = around((DataContainerChild) content, schema, path);
-            schema = requireNonNull(schema.parent());
-            standsAlone = schema.kind() == Kind.LIST;
-        }
-        return new Update(path, Difference.json(schema, content));
+    /** The entries that are deleted here and stay on the device, because others have configured something in them. */
+    List<Path> leftBehind() {
+        return deletes.leftBehind();
     }
 
-    /** The node at {@code path} with its keys and {@code child} alone. */
-    private static ContainerNode around(DataContainerChild child, SchemaNode schema, Path path) {
-        SchemaNode parent = requireNonNull(schema.parent());
-        DataContainerChild inner = child;
-        for (ChoiceStep choice : schema.choices().reversed()) {
-            inner = ImmutableNodes.newChoiceBuilder()
-                    .withNodeIdentifier(choice.id())
-                    .withChild(inner)
-                    .build();
+    private void add(Path place) throws BackendRefusedException, BackendUnavailableException {
+        deletes.add(place);
+        Instance at = PathResolver.resolve(intended.model(), place);
+        Optional<NormalizedNode> node = intended.read(at.id());
+        if (node.isPresent()) {
+            send(new Match(at, node.get()));
         }
-        var outer = ImmutableNodes.newContainerBuilder()
-                .withNodeIdentifier(parent.id())
-                .withChild(inner);
-        for (SchemaNode key : parent.keyNodes()) {
-            String value = requireNonNull(path.elements().getLast().keys().get(key.name()));
-            outer.withChild(ImmutableNodes.leafNode(key.id(), key.type().parse(value)));
+    }
+
+    private void send(Match node) throws BackendRefusedException, BackendUnavailableException {
+        Instance at = node.instance();
+        if (hasHeld
+                && held.stream()
+                        .allMatch(one ->
+                                UserOrder.isSame(node.node(), one.read(at.id()).orElse(null)))) {
+            return;
         }
-        return outer.build();
+        if (UserOrder.isList(at)) {
+            sendList(at);
+            return;
+        }
+        NormalizedNode rest = UserOrder.without(node.node());
+        if (!(rest instanceof ContainerNode container
+                && container.isEmpty()
+                && !at.schema().presence())) {
+            updates.add(Updates.of(at, rest));
+        }
+        sendListsIn(node);
+    }
+
+    private void sendListsIn(Match parent) throws BackendRefusedException, BackendUnavailableException {
+        if (!UserOrder.isIn(parent.node())) {
+            return;
+        }
+        Set<Path> lists = new LinkedHashSet<>();
+        for (Match child : Nodes.below(intended, parent.instance())) {
+            if (child.instance().isEntry() && child.instance().schema().orderedByUser()) {
+                lists.add(Nodes.list(child.instance().path()));
+            } else {
+                sendListsIn(child);
+            }
+        }
+        for (Path list : lists) {
+            sendList(PathResolver.resolve(intended.model(), list));
+        }
+    }
+
+    private boolean placesEntries(Path list) {
+        return !hasHeld || held.stream().anyMatch(one -> UserOrder.placesEntries(one, intended, list));
+    }
+
+    /** The entries that are in their place are updated one by one. The others are deleted and appended. */
+    private void sendList(Instance list) throws BackendRefusedException, BackendUnavailableException {
+        List<Match> entries = Nodes.at(intended, list.path());
+        if (entries.stream().anyMatch(entry -> entry.instance().path().hasWildcard())) {
+            updates.add(Updates.ofEntries(list, entries)); // a key whose value is "*" has no path
+            return;
+        }
+        Optional<ListOnDevice> present = placesEntries(list.path()) ? read(list) : Optional.empty();
+        int inPlace = present.map(one -> one.inPlace(entries)).orElse(entries.size());
+        for (Match entry : entries.subList(0, inPlace)) {
+            send(entry);
+        }
+        if (present.isPresent() && inPlace < entries.size()) {
+            append(list, entries.subList(inPlace, entries.size()), present.get());
+        }
+    }
+
+    private Optional<ListOnDevice> read(Instance list) throws BackendRefusedException, BackendUnavailableException {
+        Optional<PresentTree> present = device.ofList(list, intended);
+        if (present.isEmpty() && held.stream().anyMatch(one -> UserOrder.differs(one, intended, list.path()))) {
+            throw ListOnDevice.cannotMove(list.path(), "the device does not tell what its entries hold");
+        }
+        return present.map(tree -> new ListOnDevice(intended.model(), list.path(), tree));
+    }
+
+    private void append(Instance list, List<Match> entries, ListOnDevice present) throws BackendRefusedException {
+        updates.add(Updates.ofEntries(list, entries));
+        List<TargetSnapshot> ours =
+                Stream.concat(held.stream(), Stream.of(intended)).toList();
+        for (Match entry : entries) {
+            Path path = entry.instance().path();
+            if (present.has(path)) {
+                moved.add(path);
+                updates.addAll(present.ofOthers(path, ours));
+            }
+        }
     }
 }

@@ -29,6 +29,11 @@ public interface Backend extends AutoCloseable {
      */
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
+    /** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
+    default boolean arbitrates() {
+        return true;
+    }
+
     /** Something that a backend has in its configuration: a leaf, or a container or list entry as JSON. */
     record Reading(Path path, Value value) {}
 

@@ -4,7 +4,21 @@ package dev.trimtab.core.southbound;
 public final class BackendUnavailableException extends Exception {
     private static final long serialVersionUID = 1;
 
+    private final boolean unanswered;
+
+    /** The backend has answered that it cannot, or never got the request. */
     public BackendUnavailableException(String reason) {
+        this(reason, false);
+    }
+
+    /** @param unanswered whether the request may have left and no answer came */
+    public BackendUnavailableException(String reason, boolean unanswered) {
         super(reason);
+        this.unanswered = unanswered;
+    }
+
+    /** Whether the backend may still carry the request out. */
+    public boolean isUnanswered() {
+        return unanswered;
     }
 }

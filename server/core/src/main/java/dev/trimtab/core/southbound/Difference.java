@@ -5,6 +5,7 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -12,7 +13,7 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Predicate;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -33,21 +34,33 @@ final class Difference {
     }
 
     /**
-     * The difference at the nodes that changed since; the cost is theirs and not the configuration's.
+     * The difference at the nodes that changed since; the cost is theirs and not the configuration's. Where entries of an ordered list
+     * have moved, the node around the list is replaced: gNMI has no path for a whole list.
      *
-     * @param touched paths of every edit between the two snapshots
+     * @param held what the backend has; several where it is not known which changes reached it
+     * @param touched paths of every edit from one of them to {@code intended}
      */
-    static BackendChange between(long term, TargetSnapshot applied, TargetSnapshot intended, List<Path> touched) {
+    static BackendChange between(long term, List<TargetSnapshot> held, TargetSnapshot intended, List<Path> touched) {
+        LoadedModel model = intended.model();
+        Predicate<Path> isWhole = list -> held.size() == 1
+                ? UserOrder.differs(held.getFirst(), intended, list)
+                : held.stream().anyMatch(one -> UserOrder.placesEntries(one, intended, list));
+        List<Path> places = Touched.places(model, touched, isWhole).stream()
+                .map(path -> UserOrder.isList(PathResolver.resolve(model, path)) ? path.parent() : path)
+                .toList();
         List<Path> deletes = new ArrayList<>();
         List<BackendChange.Replacement> replacements = new ArrayList<>();
-        for (Path path : Touched.places(applied, intended, touched)) {
-            Instance at = PathResolver.resolve(intended.model(), path);
-            Optional<NormalizedNode> before = applied.read(at.id());
-            Optional<NormalizedNode> after = intended.read(at.id());
-            if (after.isEmpty()) {
-                before.ifPresent(_ -> deletes.add(at.path()));
-            } else if (!after.equals(before)) {
-                replacements.add(new BackendChange.Replacement(at.path(), json(at.schema(), after.get())));
+        for (Path path : Touched.outermost(places)) {
+            Instance at = PathResolver.resolve(model, path);
+            NormalizedNode after = intended.read(at.id()).orElse(null);
+            if (held.stream()
+                    .allMatch(one -> UserOrder.isSame(after, one.read(at.id()).orElse(null)))) {
+                continue;
+            }
+            if (after == null) {
+                deletes.add(at.path());
+            } else {
+                replacements.add(new BackendChange.Replacement(at.path(), json(at.schema(), after)));
             }
         }
         return new BackendChange(term, deletes, replacements, List.of());
@@ -63,7 +76,7 @@ final class Difference {
         TargetSnapshot from = intended;
         for (TargetSnapshot to : earlier.reversed()) {
             if (to.model().equals(intended.model())) {
-                back.add(between(term, from, to, paths(from, to)));
+                back.add(between(term, List.of(from), to, paths(from, to)));
                 from = to;
             }
         }

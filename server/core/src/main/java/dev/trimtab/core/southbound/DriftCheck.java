@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -44,8 +46,9 @@ final class DriftCheck {
      * @param edits what would lead the backend back
      * @param hasLostMost whether it lacks most of what it was given. After a reset it may well have something: what it has from the factory,
      *     and what was changed since
+     * @param isUnderstood false if it has something, and none of it fits the model. It has then lost all of ours, or reports in other terms
      */
-    record Found(List<Edit> edits, boolean hasLostMost) {}
+    record Found(List<Edit> edits, boolean hasLostMost, boolean isUnderstood) {}
 
     private DriftCheck(TargetSnapshot given, PresentTree present) {
         this.given = given;
@@ -55,26 +58,29 @@ final class DriftCheck {
     /**
      * Asks the backend for the parts in which something was given to it.
      *
-     * @return empty where it does not tell what it has
+     * @param late configurations of Sets that got no answer; what only they have is a difference, too
+     * @throws BackendRefusedException where it does not tell what it has
      */
-    static Optional<Found> of(TargetSnapshot given, Backend backend) throws BackendUnavailableException {
+    static Found of(TargetSnapshot given, List<TargetSnapshot> late, Backend backend)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<Path> parts = Touched.outermost(Stream.concat(Stream.of(given), late.stream())
+                .flatMap(one -> parts(one).stream())
+                .toList());
         List<Reading> readings = new ArrayList<>();
-        try {
-            for (Path part : parts(given)) {
-                readings.addAll(backend.read(part));
-            }
-        } catch (BackendRefusedException e) {
-            return Optional.empty();
+        for (Path part : parts) {
+            readings.addAll(backend.read(part));
+        }
+        if (parts.isEmpty() && Observation.modules(backend).isEmpty()) {
+            backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
         }
         PresentTree present = PresentTree.of(given.model(), readings, given.root());
-        Instance root = Instance.root(given.model());
-        List<Match> ours = Nodes.below(given, root);
-        if (present.isEmpty() && !present.foreign().isEmpty()) {
-            return Optional.empty(); // it has something, and tells it in other terms than the model
-        }
         var check = new DriftCheck(given, present);
-        ours.forEach(check::compare);
-        return Optional.of(new Found(check.edits, check.lost > check.kept));
+        Nodes.below(given, Instance.root(given.model())).forEach(check::compare);
+        for (TargetSnapshot one : late) {
+            Leftovers.of(one, given, Path.ROOT).forEach(node -> check.compareLeftover(one, node));
+        }
+        boolean isUnderstood = !present.isEmpty() || present.foreign().isEmpty();
+        return new Found(check.edits.stream().distinct().toList(), check.lost > check.kept, isUnderstood);
     }
 
     /** The containers at the top that have something; all of it where there are lists, for which gNMI has no path. */
@@ -83,6 +89,22 @@ final class DriftCheck {
         return top.stream().allMatch(one -> one.instance().schema().kind() == Kind.CONTAINER)
                 ? top.stream().map(one -> one.instance().path()).toList()
                 : List.of(Path.ROOT);
+    }
+
+    /** A node that a late Set may have added. It counts as ours if the backend has it with that very value. */
+    private void compareLeftover(TargetSnapshot late, Match node) {
+        Instance at = node.instance();
+        Optional<NormalizedNode> theirs = present.tree().readNode(at.id());
+        if (theirs.isEmpty() || given.read(at.id()).isPresent() || at.schema().isKey() || OwnDeletes.repeatsKey(node)) {
+            return;
+        }
+        if (theirs.get().equals(node.node())) {
+            if (!Nodes.isDefault(at.schema(), node.node())) {
+                edits.add(new Edit.Delete(at.path(), JsonWriter.text(at.schema(), node.node())));
+            }
+        } else if (node.node() instanceof DataContainerNode) {
+            Nodes.below(late, at).forEach(child -> compareLeftover(late, child));
+        }
     }
 
     private void compare(Match ours) {
@@ -98,7 +120,7 @@ final class DriftCheck {
         };
         if (isLeaf) {
             kept += theirs.isPresent() ? 1 : 0;
-            if (theirs.isEmpty() ? !isDefault(schema, ours.node()) : !isSame(schema, ours.node(), theirs.get())) {
+            if (theirs.isEmpty() ? !Nodes.isDefault(schema, ours.node()) : !isSame(schema, ours.node(), theirs.get())) {
                 add(ours, theirs);
             }
         } else if (theirs.isEmpty() && (at.isEntry() || schema.presence())) {
@@ -149,13 +171,8 @@ final class DriftCheck {
                 Iterables.filter(theirs.asMap().keySet(), key -> ours.childByArg(key) != null));
     }
 
-    private static boolean isDefault(SchemaNode schema, NormalizedNode ours) {
-        return schema.kind() == Kind.LEAF
-                && schema.defaults().equals(List.of(schema.type().canonical(ours.body())));
-    }
-
     private static boolean isSame(SchemaNode schema, NormalizedNode ours, NormalizedNode theirs) {
-        return ours.equals(theirs)
+        return UserOrder.isSame(ours, theirs)
                 || (schema.kind() == Kind.LEAF
                         && Notation.isSame(
                                 schema.type().canonical(ours.body()),

@@ -5,8 +5,10 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +47,9 @@ final class DriftWatch implements Runnable {
     /** When a backend that differs was given everything the last time. */
     private Instant corrected = Instant.MIN;
 
+    /** Pause after a comparison that got no answer. */
+    private Duration retry = SOON;
+
     private boolean due;
     private boolean ended;
     /** Whether what is applied next comes from here. */
@@ -73,13 +78,6 @@ final class DriftWatch implements Runnable {
 
     private static long millisUntil(long end) {
         return TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-    }
-
-    /** There is a new connection. A backend that was just given everything is not looked at. */
-    void connected() {
-        if (policy != Policy.CORRECT) {
-            look();
-        }
     }
 
     /** Has the backend looked at now. */
@@ -160,27 +158,78 @@ final class DriftWatch implements Runnable {
         if (backend.session() == 0 || held.size() != 1 || !context.report().areSystemsInSync()) {
             return SOON; // a change is on its way
         }
+        TargetSnapshot given = held.getFirst();
+        if (context.lateSets().threaten(given.revision())) {
+            return SOON; // what differs may be an earlier Set of ours, which is about to be repaired
+        }
+        long doubts = context.report().doubts();
         try {
-            Optional<DriftCheck.Found> compared = DriftCheck.of(held.getFirst(), backend);
+            List<TargetSnapshot> late = context.lateSets().remembered().stream()
+                    .filter(one -> one.model().equals(given.model()))
+                    .toList();
+            DriftCheck.Found compared = DriftCheck.of(given, late, backend);
+            forgetRemovedEntries(given);
             if (!context.held().snapshots().equals(held)) {
                 return SOON;
             }
-            return compared.map(this::settle).orElse(interval);
+            retry = SOON;
+            return compared.isUnderstood() ? settle(compared, doubts) : notUnderstood();
+        } catch (BackendRefusedException e) {
+            context.report().unverified("the backend does not tell what it has: " + e.getMessage());
+            return interval;
         } catch (BackendUnavailableException e) {
-            log.atDebug().addKeyValue("target", target).setCause(e).log("the backend did not tell what it has");
+            context.report().unverified("the backend could not be compared: " + e.getMessage());
+            Duration pause = retry;
+            retry = Pauses.after(retry, interval);
+            return pause;
+        } catch (RuntimeException e) {
+            log.atError().addKeyValue("target", target).setCause(e).log("the comparison failed");
+            context.report().unverified("the comparison failed; the server's log has the cause");
             return interval;
         }
     }
 
-    private Duration settle(DriftCheck.Found compared) {
+    private void forgetRemovedEntries(TargetSnapshot given)
+            throws BackendRefusedException, BackendUnavailableException {
+        var device = new DeviceReads(backend);
+        for (Path entry : context.report().leftBehind()) {
+            if (!Nodes.isKnown(given.model(), entry)
+                    || !device.has(PathResolver.resolve(given.model(), entry), given)) {
+                context.report().leftBehind(List.of(), List.of(entry));
+            }
+        }
+    }
+
+    private Duration notUnderstood() {
+        context.report()
+                .unverified("the backend reports only nodes that the model does not know: it has lost its"
+                        + " configuration, or reports it in other terms");
+        if (policy == Policy.CORRECT && resend(false)) {
+            return SOON;
+        }
+        return interval;
+    }
+
+    /** Has the whole configuration sent, for the same difference at most once in an interval. */
+    private boolean resend(boolean isNew) {
+        Instant now = context.clock().instant();
+        if (!isNew && now.isBefore(corrected.plus(interval))) {
+            return false;
+        }
+        corrected = now;
+        act();
+        backlog.forget();
+        return true;
+    }
+
+    private Duration settle(DriftCheck.Found compared, long doubts) {
         List<Edit> edits = compared.edits();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
         Drift before = found;
         boolean isNew = before == null || !wanted(before.edits()).containsAll(wanted(some));
-        Instant now = context.clock().instant();
-        found = new Drift(now, some, edits.size());
+        found = new Drift(context.clock().instant(), some, edits.size());
         known = true;
-        context.report().drift(edits.size());
+        context.report().drift(edits.size(), doubts);
         if (edits.isEmpty()) {
             return interval;
         }
@@ -190,10 +239,8 @@ final class DriftWatch implements Runnable {
                 .log("the backend differs from its configuration");
         switch (policy) {
             case CORRECT -> {
-                if (isNew || !now.isBefore(corrected.plus(interval))) {
-                    corrected = now;
-                    act();
-                    backlog.forget();
+                if (resend(isNew)) {
+                    return SOON;
                 }
             }
             case ADOPT -> {

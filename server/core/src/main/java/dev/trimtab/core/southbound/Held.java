@@ -1,12 +1,14 @@
 package dev.trimtab.core.southbound;
 
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,9 +33,13 @@ final class Held {
     /** What {@link #sending} noted last and nothing answered yet; null if it was noted before. */
     private @Nullable Revision fresh;
 
+    /** What the backend confirmed last; null if it has confirmed nothing. */
+    private @Nullable Revision confirmed;
+
     private boolean ended;
 
     Held(TargetId target, ConfigStore store, Collection<TargetSnapshot> snapshots) {
+        this.confirmed = store.applied(target).map(TargetResult::revision).orElse(null);
         this.target = target;
         this.store = store;
         snapshots.forEach(snapshot -> this.snapshots.put(snapshot.revision(), snapshot));
@@ -41,6 +47,11 @@ final class Held {
 
     synchronized List<TargetSnapshot> snapshots() {
         return List.copyOf(snapshots.values());
+    }
+
+    /** What the backend confirmed last; empty if all that it may hold was sent without an answer. */
+    synchronized Optional<TargetSnapshot> confirmed() {
+        return Optional.ofNullable(confirmed).map(snapshots::get);
     }
 
     /** What to send when {@code intended} is wanted: that, or what was sent last when too much is not answered. */
@@ -90,7 +101,13 @@ final class Held {
         if (!ended) {
             snapshots.clear();
             snapshots.put(now.revision(), now);
+            confirmed = now.revision();
         }
+    }
+
+    /** The backend has taken a part of what was sent last, so a refusal of the rest does not take the note back. */
+    synchronized void keptPart() {
+        fresh = null;
     }
 
     /** The backend did not take what was sent last; an earlier try of the same may still have reached it. */
@@ -105,6 +122,8 @@ final class Held {
     /** Ends the use by one reconciler and gives the next one what is held. */
     synchronized Held handOver() {
         ended = true;
-        return new Held(target, store, snapshots.values());
+        var next = new Held(target, store, snapshots.values());
+        next.confirmed = confirmed;
+        return next;
     }
 }

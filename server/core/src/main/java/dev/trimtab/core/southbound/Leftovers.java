@@ -6,15 +6,13 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Finds what has to be deleted before one configuration can be merged into an older one: the topmost nodes that only the older one
- * has, and what merging does not bring to its new value, which are leaf-lists and entries that the user put into another order.
+ * has, and what merging does not bring to its new value, which are leaf-lists.
  *
  * <p>Nodes are compared by their paths, so that the two may be of different models. What the two share is not looked at.
  */
@@ -22,7 +20,6 @@ final class Leftovers {
     private final TargetSnapshot before;
     private final TargetSnapshot after;
     private final List<Match> found = new ArrayList<>();
-    private final Map<Path, Boolean> reordered = new HashMap<>();
 
     private Leftovers(TargetSnapshot before, TargetSnapshot after) {
         this.before = before;
@@ -43,7 +40,7 @@ final class Leftovers {
             return; // a key whose value is "*" would name every entry
         }
         NormalizedNode now = counterpart(at).orElse(null);
-        if (now == null || !now.contract().equals(node.node().contract()) || isReordered(at)) {
+        if (now == null || !now.contract().equals(node.node().contract())) {
             found.add(node);
         } else if (now != node.node()) {
             compareInside(node, now);
@@ -61,12 +58,6 @@ final class Leftovers {
             }
             case LEAF, ANYDATA -> {} // merging gives it the new value
         }
-    }
-
-    private boolean isReordered(Instance at) {
-        return at.isEntry()
-                && at.schema().orderedByUser()
-                && reordered.computeIfAbsent(Nodes.list(at.path()), list -> UserOrder.differs(before, after, list));
     }
 
     private Optional<NormalizedNode> counterpart(Instance at) {

@@ -6,10 +6,13 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.List;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Looks nodes up in a configuration whose model may not have them. */
 final class Nodes {
@@ -39,6 +42,12 @@ final class Nodes {
         } catch (FailureException e) {
             return false;
         }
+    }
+
+    /** Whether a node is a leaf with the default of its model. */
+    static boolean isDefault(SchemaNode schema, NormalizedNode node) {
+        return schema.kind() == Kind.LEAF
+                && schema.defaults().equals(List.of(schema.type().canonical(node.body())));
     }
 
     /** The list of an entry. */

@@ -50,11 +50,12 @@ final class Others {
      * @param ours all that this server may have sent
      * @return whether others have configured something at or below a path in the entry; yes where the backend does not tell
      */
-    static Predicate<Path> in(Path entry, LoadedModel model, List<TargetSnapshot> ours, Backend backend)
+    static Predicate<Path> in(Instance entry, LoadedModel model, List<TargetSnapshot> ours, DeviceReads device)
             throws BackendUnavailableException {
-        var others = new Others(entry, model, ours);
+        var others = new Others(entry.path(), model, ours);
         try {
-            backend.read(entry).forEach(others::add);
+            List<Reading> readings = device.at(entry);
+            readings.forEach(others::add);
         } catch (BackendRefusedException e) {
             return _ -> true;
         }

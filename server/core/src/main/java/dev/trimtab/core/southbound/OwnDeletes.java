@@ -19,20 +19,26 @@ import org.jspecify.annotations.Nullable;
  * <p>A list entry goes as a whole if nobody else has configured anything in it. Otherwise only what is ours goes.
  */
 final class OwnDeletes {
-    private final Backend backend;
+    private final DeviceReads device;
     private final List<TargetSnapshot> held;
     private final TargetSnapshot intended;
     private final Set<Path> paths = new LinkedHashSet<>();
+    private final Set<Path> leftBehind = new LinkedHashSet<>();
 
     /** @param held every configuration of which the backend may have something */
-    OwnDeletes(Backend backend, List<TargetSnapshot> held, TargetSnapshot intended) {
-        this.backend = backend;
+    OwnDeletes(DeviceReads device, List<TargetSnapshot> held, TargetSnapshot intended) {
+        this.device = device;
         this.held = held;
         this.intended = intended;
     }
 
     List<Path> paths() {
         return List.copyOf(paths);
+    }
+
+    /** The outermost entries that stay, because others use them or the device does not tell. */
+    List<Path> leftBehind() {
+        return List.copyOf(leftBehind);
     }
 
     /** Adds what has to go at {@code place} before the intended configuration is merged into the backend's. */
@@ -49,9 +55,17 @@ final class OwnDeletes {
     /** Whether the backend has a node that the target's present model does not know; it may not know it either. */
     private boolean isThere(Match node) throws BackendUnavailableException {
         try {
-            return !backend.read(node.instance().path()).isEmpty();
+            return !device.at(node.instance()).isEmpty();
         } catch (BackendRefusedException e) {
             return false;
+        }
+    }
+
+    private boolean mayBeThere(Instance entry, TargetSnapshot before) throws BackendUnavailableException {
+        try {
+            return device.has(entry, before);
+        } catch (BackendRefusedException e) {
+            return true;
         }
     }
 
@@ -75,10 +89,13 @@ final class OwnDeletes {
         }
         Predicate<Path> used = others;
         if (at.isEntry() || at.schema().presence()) {
-            used = others == null ? Others.in(path, before.model(), held, backend) : others;
+            used = others == null ? Others.in(at, before.model(), held, device) : others;
             if (!used.test(path)) {
                 paths.add(path);
                 return;
+            }
+            if (others == null && mayBeThere(at, before)) {
+                leftBehind.add(path);
             }
         }
         for (Match child : Nodes.below(before, at)) {
@@ -87,7 +104,7 @@ final class OwnDeletes {
     }
 
     /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */
-    private static boolean repeatsKey(Match leaf) {
+    static boolean repeatsKey(Match leaf) {
         SchemaNode schema = leaf.instance().schema();
         SchemaNode list = schema.parent();
         while (list != null && list.kind() != Kind.LIST) {

@@ -1,5 +1,7 @@
 package dev.trimtab.core.southbound;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.southbound.BackendChange.Reminder;
 import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
@@ -14,9 +16,15 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,23 +33,26 @@ import org.slf4j.LoggerFactory;
  * Drives one target's backend to the intended configuration.
  *
  * <p>Signals say that something changed, never what: each round reads intended and applied, sends the difference, and may run
- * twice. In a new session with the backend nothing is taken for granted: it gets the whole configuration, as one atomic change. Where
- * the backend is not this server's alone, that change touches only what the server has set there.
+ * twice. In a new session with the backend nothing is taken for granted: it gets the whole configuration as one atomic change, or,
+ * where drift is not corrected, it is "not verified" until it has been compared. Where the backend is not this server's alone, a change
+ * touches only what the server has set there.
  */
 final class Reconciler implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
     private static final Duration RETRY_FIRST = Duration.ofMillis(200);
     private static final Duration RETRY_MAX = Duration.ofSeconds(10);
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
+    private static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
     private final TargetId target;
     private final ModelId model;
     private final Targets targets;
-    private final boolean exclusive;
+    private final ConnectionSettings connection;
     /** Whether each new session gets all that is intended, whatever the backend has. */
     private final boolean corrects;
 
     private final Held held;
+    private final LateSets lateSets;
     private final Backend backend;
     private final Backlog backlog;
     private final Results results;
@@ -49,6 +60,7 @@ final class Reconciler implements Runnable {
     private final InstantSource clock;
     private final long term;
     private final Runnable onApplied;
+    private final Runnable compare;
 
     /** What the backend confirmed in the present session; null when that is not known. */
     private @Nullable TargetSnapshot applied;
@@ -56,24 +68,37 @@ final class Reconciler implements Runnable {
     /** Whether the backend has refused something since it confirmed last. */
     private boolean hasRefused;
 
+    /** Whether a change has failed since then, so that the backend may have any part of it. */
+    private boolean hasFailed;
+    /** Why the backend has to be compared once it has confirmed; empty if it need not. */
+    private String doubt = "";
+
+    /** What was reported of master arbitration; null before the first change. */
+    private @Nullable Boolean arbitrates;
+
     private long session;
     private Duration pause = RETRY_FIRST;
 
-    /** @param onApplied called after each change that the backend has confirmed */
-    Reconciler(Context context, Backend backend, Backlog backlog, long term, Runnable onApplied) {
+    /**
+     * @param onApplied called after each change that the backend has confirmed
+     * @param compare has the backend compared with what it was given
+     */
+    Reconciler(Context context, Backend backend, Backlog backlog, long term, Runnable onApplied, Runnable compare) {
         this.target = context.settings().target();
         this.model = context.settings().model();
         this.targets = context.targets();
         this.results = context.results();
         this.report = context.report();
         this.clock = context.clock();
-        this.exclusive = context.connection().exclusive();
+        this.connection = context.connection();
         this.corrects = context.connection().drift().policy() == Policy.CORRECT;
         this.held = context.held();
+        this.lateSets = context.lateSets();
         this.backend = backend;
         this.backlog = backlog;
         this.term = term;
         this.onApplied = onApplied;
+        this.compare = compare;
     }
 
     /** What every reconciler of a server shares, and what it knows of its target. */
@@ -81,6 +106,7 @@ final class Reconciler implements Runnable {
             TargetSettings settings,
             ConnectionSettings connection,
             Held held,
+            LateSets lateSets,
             Targets targets,
             Results results,
             StateReport report,
@@ -115,82 +141,191 @@ final class Reconciler implements Runnable {
         }
         if (present != session) {
             session = present;
-            applied = corrects ? null : confirmed(intended);
+            applied = null;
+            doubt = corrects ? doubt : "the backend has not been compared since it was connected";
             report.connected();
         }
+        Instant now = clock.instant();
+        long wait = reconcile(intended, now);
+        long untilDue = lateSets.nextDue(now)
+                .map(due -> Duration.between(now, due).toMillis() + 1)
+                .orElse(0L);
+        return wait == 0 || untilDue == 0 ? Math.max(wait, untilDue) : Math.min(wait, untilDue);
+    }
+
+    private long reconcile(TargetSnapshot intended, Instant now) throws InterruptedException {
         Backlog.Waiting waiting = backlog.waiting();
-        if (applied == null || waiting.whole() || !applied.model().equals(intended.model())) {
-            return send(null, held.next(intended), waiting);
+        TargetSnapshot from = applied;
+        if (from == null
+                || waiting.whole()
+                || waiting.incomplete()
+                || !from.model().equals(intended.model())
+                || !lateSets.due(now).isEmpty()) {
+            return send(from == null ? held.next(intended) : intended, waiting, false, now);
         }
-        return waiting.incomplete() ? send(applied, intended, waiting) : follow(applied, waiting);
-    }
-
-    /**
-     * What the backend confirmed before this session, where the target's settings say that it is not given that again; null where that is
-     * not known. What has changed since is left to be sent.
-     */
-    private @Nullable TargetSnapshot confirmed(TargetSnapshot intended) {
-        List<TargetSnapshot> before = held.snapshots();
-        if (before.size() != 1 || !before.getFirst().model().equals(intended.model())) {
-            return null;
-        }
-        TargetSnapshot last = before.getFirst();
-        if (last.revision().equals(intended.revision())) {
-            report.applied(last.revision());
-        } else {
-            backlog.missed(intended.revision());
-        }
-        return last;
-    }
-
-    /** Goes as far as the changes that were handed over: the trees may be ahead of them, and what differs there is not known yet. */
-    private long follow(TargetSnapshot from, Backlog.Waiting waiting) throws InterruptedException {
+        // As far as the changes that were handed over: the trees may be ahead of them, and what differs there is not
+        // known yet.
         TargetSnapshot to = waiting.newest();
         if (to == null || to.revision().compareTo(from.revision()) <= 0) {
             backlog.confirmed(from.revision());
             return 0;
         }
-        return send(from, to, waiting);
+        return send(to, waiting, true, now);
     }
 
-    /** @param from what the backend has of ours; null when that is not known */
-    private long send(@Nullable TargetSnapshot from, TargetSnapshot intended, Backlog.Waiting waiting)
+    /** @param followsSteps whether the steps that wait name everything in which the backend differs */
+    private long send(TargetSnapshot intended, Backlog.Waiting waiting, boolean followsSteps, Instant now)
             throws InterruptedException {
         report.pending();
+        Plan plan;
         try {
-            BackendChange change = change(from, intended, waiting);
-            if (!change.isEmpty() || keepsPartOfRefused()) {
-                if (exclusive && isAdapter()) {
-                    change = change.with(
-                            from == null
-                                    ? Difference.reminder(term, intended, held.snapshots())
-                                    : Reminder.OF_DIFFERENCE);
-                }
-                if (!maySend(intended, change)) {
+            plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
+            if (!plan.change().isEmpty() || keepsPartOfRefused()) {
+                if (!maySend(intended, plan.change())) {
                     return 0;
                 }
-                backend.set(change);
+                set(intended, plan.change());
+            } else if (applied == null && doubt.isEmpty()) {
+                doubt = "there was nothing to send, and the backend has not been compared yet";
             }
         } catch (BackendRefusedException e) {
             return refused(intended, waiting, e);
         } catch (BackendUnavailableException e) {
             return unavailable(e);
         }
+        if (!lateSets.due(now).isEmpty()) {
+            lateSets.repaired(now);
+            doubt = UNANSWERED;
+        }
+        confirmed(intended, plan);
+        return 0;
+    }
+
+    /**
+     * A change for the backend.
+     *
+     * @param leftBehind entries that it does not delete, because others have configured something in them
+     */
+    private record Plan(BackendChange change, List<Path> leftBehind) {}
+
+    private Plan following(TargetSnapshot intended, Backlog.Waiting waiting)
+            throws BackendRefusedException, BackendUnavailableException {
+        TargetSnapshot from = requireNonNull(applied);
+        return difference(List.of(from), intended, touched(waiting, from));
+    }
+
+    /** Compares configurations, since it is not known what changed, or what the backend has. */
+    private Plan catchingUp(TargetSnapshot intended, Backlog.Waiting waiting, Instant now)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<TargetSnapshot> from = distinct(applied == null ? held.snapshots() : List.of(applied), lateSets.due(now));
+        boolean hasBase = applied != null || (!corrects && held.confirmed().isPresent());
+        if (waiting.whole()
+                || !hasBase
+                || from.stream().anyMatch(one -> !one.model().equals(intended.model()))
+                || ((hasFailed || from.size() > 1) && isExclusiveAdapter())) { // it may have lost its files
+            return whole(intended);
+        }
+        return difference(
+                from,
+                intended,
+                from.stream()
+                        .flatMap(one -> Difference.paths(one, intended).stream())
+                        .toList());
+    }
+
+    private static List<TargetSnapshot> distinct(List<TargetSnapshot> some, List<TargetSnapshot> more) {
+        Map<Revision, TargetSnapshot> all = new TreeMap<>();
+        Stream.concat(some.stream(), more.stream()).forEach(one -> all.putIfAbsent(one.revision(), one));
+        return List.copyOf(all.values());
+    }
+
+    private Plan whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+        if (!connection.exclusive()) {
+            return plan(Amendment.whole(distinct(held.snapshots(), lateSets.remembered()), intended, backend));
+        }
+        BackendChange change = Difference.whole(term, intended);
+        return new Plan(
+                isAdapter() ? change.with(Difference.reminder(term, intended, held.snapshots())) : change, List.of());
+    }
+
+    private Plan difference(List<TargetSnapshot> from, TargetSnapshot intended, List<Path> touched)
+            throws BackendRefusedException, BackendUnavailableException {
+        if (!connection.exclusive()) {
+            return plan(Amendment.between(from, intended, touched, backend));
+        }
+        BackendChange change = Difference.between(term, from, intended, touched);
+        boolean isSent = !change.isEmpty() || hasRefused;
+        return new Plan(isSent && isAdapter() ? change.with(Reminder.OF_DIFFERENCE) : change, List.of());
+    }
+
+    private Plan plan(Amendment amendment) {
+        return new Plan(amendment.change(term), amendment.leftBehind());
+    }
+
+    /** An adapter would carry each part out as if it were the whole configuration, so it never gets parts. */
+    private void set(TargetSnapshot intended, BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        ConnectionSettings.Messages messages = connection.messages();
+        List<BackendChange> parts = messages.sendInParts() && !isAdapter()
+                ? ChangeParts.of(change, intended.model(), messages.bytesMax())
+                : List.of(change);
+        for (int i = 0; i < parts.size(); i++) {
+            try {
+                backend.set(parts.get(i));
+            } catch (BackendUnavailableException e) {
+                if (e.isUnanswered()) {
+                    lateSets.add(intended);
+                    doubt = UNANSWERED;
+                }
+                throw e;
+            } catch (BackendRefusedException e) {
+                if (i == 0) {
+                    throw e;
+                }
+                held.keptPart();
+                applied = null;
+                throw new BackendRefusedException(
+                        "it took " + i + " of " + parts.size() + " parts and refused the next: " + e.getMessage());
+            }
+        }
+        if (!Objects.equals(arbitrates, backend.arbitrates())) {
+            arbitrates = backend.arbitrates();
+            report.arbitration(arbitrates);
+        }
+    }
+
+    private void confirmed(TargetSnapshot intended, Plan plan) throws InterruptedException {
+        boolean isNews = !plan.change().isEmpty()
+                || held.confirmed()
+                        .filter(last -> last.revision().equals(intended.revision()))
+                        .isEmpty();
         applied = intended;
         hasRefused = false;
+        hasFailed = false;
         held.confirmed(intended);
         pause = RETRY_FIRST;
-        noteApplied(intended);
+        report.leftBehind(
+                plan.leftBehind(),
+                report.leftBehind().stream()
+                        .filter(entry -> !Nodes.at(intended, entry).isEmpty())
+                        .toList());
+        if (!doubt.isEmpty()) {
+            report.unverified(doubt);
+            doubt = "";
+            compare.run();
+        }
+        if (isNews) {
+            noteApplied(intended, plan.leftBehind());
+            log.atInfo()
+                    .addKeyValue("target", target)
+                    .addKeyValue("transaction", intended.transaction())
+                    .addKeyValue("revision", intended.revision().value())
+                    .log("applied by the backend");
+        }
         backlog.confirmed(intended.revision());
-        report.applied(intended.revision());
+        report.applied(intended.revision(), lateSets.threaten(intended.revision()));
         onApplied.run();
-        log.atInfo()
-                .addKeyValue("target", target)
-                .addKeyValue("transaction", intended.transaction())
-                .addKeyValue("revision", intended.revision().value())
-                .log("applied by the backend");
         backlog.signal(); // something may have been committed meanwhile
-        return 0;
     }
 
     /**
@@ -199,6 +334,10 @@ final class Reconciler implements Runnable {
      */
     private boolean keepsPartOfRefused() throws BackendUnavailableException {
         return hasRefused && isAdapter();
+    }
+
+    private boolean isExclusiveAdapter() throws BackendUnavailableException {
+        return connection.exclusive() && isAdapter();
     }
 
     private boolean isAdapter() throws BackendUnavailableException {
@@ -213,18 +352,7 @@ final class Reconciler implements Runnable {
         if (change.reminder() != null) {
             return held.sendingToAdapter(intended);
         }
-        return (exclusive && corrects) ? held.isOurs() : held.sending(intended);
-    }
-
-    private BackendChange change(@Nullable TargetSnapshot from, TargetSnapshot to, Backlog.Waiting waiting)
-            throws BackendUnavailableException {
-        if (from == null) {
-            return exclusive ? Difference.whole(term, to) : Amendment.whole(term, held.snapshots(), to, backend);
-        }
-        List<Path> touched = waiting.incomplete() ? Difference.paths(from, to) : touched(waiting, from);
-        return exclusive
-                ? Difference.between(term, from, to, touched)
-                : Amendment.between(term, from, to, touched, backend);
+        return (connection.exclusive() && corrects) ? held.isOurs() : held.sending(intended);
     }
 
     private long refused(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)
@@ -249,8 +377,8 @@ final class Reconciler implements Runnable {
     }
 
     private long unavailable(BackendUnavailableException reason) {
-        // Whether it changed is not known, so the next change is the whole configuration.
-        applied = null;
+        applied = null; // whether it changed is not known
+        hasFailed = true;
         report.unreachable(reason(reason));
         log.atWarn()
                 .addKeyValue("target", target)
@@ -265,11 +393,16 @@ final class Reconciler implements Runnable {
         return String.valueOf(exception.getMessage());
     }
 
-    private void noteApplied(TargetSnapshot sent) throws InterruptedException {
+    private void noteApplied(TargetSnapshot sent, List<Path> leftBehind) throws InterruptedException {
+        String remark = leftBehind.isEmpty()
+                ? ""
+                : "still on the device, which has or may have configuration of others in it: "
+                        + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
         Revision revision = sent.revision();
         Skipped skipped = Skipped.before(revision, backlog.carriedBy(revision));
         note(new TargetResult(
-                target, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), "", skipped));
+                        target, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), remark)
+                .skipping(skipped));
     }
 
     private void noteRefused(long transaction, Revision revision, BackendRefusedException refusal)

@@ -1,5 +1,7 @@
 package dev.trimtab.core.southbound;
 
+import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.FailureException;
@@ -26,6 +28,7 @@ final class Results implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Results.class);
     private static final int BATCH_MAX = 1000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final ConfigStore store;
     private final BlockingQueue<TargetResult> queue = new LinkedBlockingQueue<>(100_000);
@@ -45,7 +48,9 @@ final class Results implements AutoCloseable {
     /** Takes the results; waits while too many are not written yet. */
     void add(List<TargetResult> results) throws InterruptedException {
         for (TargetResult result : results) {
-            queue.put(result);
+            if (!queue.offer(result)) { // also for a thread that is told to stop
+                queue.put(result);
+            }
         }
     }
 
@@ -88,6 +93,17 @@ final class Results implements AutoCloseable {
                 log.atDebug().log("the recorder of results is told to stop");
             }
         }
+        synchronized (this) {
+            Thread.interrupted(); // the store must not see the signal to stop
+        }
+        queue.drainTo(batch);
+        try {
+            Lists.partition(batch, BATCH_MAX).forEach(this::record);
+        } catch (FailureException e) {
+            log.atWarn()
+                    .addKeyValue("reason", e.failure().message())
+                    .log("results could not be recorded before the stop");
+        }
     }
 
     /** One that the store cannot take keeps no other from being recorded. */
@@ -128,10 +144,14 @@ final class Results implements AutoCloseable {
         }
     }
 
+    /** Records what is queued, in bounded time. */
     @Override
     public void close() {
-        closed = true;
-        thread.interrupt();
+        synchronized (this) {
+            closed = true;
+            thread.interrupt();
+        }
+        Uninterruptibles.joinUninterruptibly(thread, STOP_TIMEOUT);
         tell();
     }
 }

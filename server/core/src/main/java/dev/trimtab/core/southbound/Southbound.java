@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Change;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class Southbound implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Southbound.class);
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private final Targets targets;
     private final Connector connector;
@@ -206,6 +209,7 @@ public final class Southbound implements AutoCloseable {
     /** Runs a reconciler until it is closed; one that fails begins again with the whole configuration. */
     private void drive(TargetSettings settings, ConnectionSettings connection, StateReport report, Backlog backlog) {
         TargetId target = settings.target();
+        var lateSets = new LateSets(clock, connection.requestTimeout());
         try {
             while (!backlog.isClosed()) {
                 try {
@@ -215,13 +219,15 @@ public final class Southbound implements AutoCloseable {
                         return;
                     }
                     backlog.signal();
-                    var context = new Reconciler.Context(settings, connection, held, targets, results, report, clock);
+                    var context = new Reconciler.Context(
+                            settings, connection, held, lateSets, targets, results, report, clock);
                     Backend backend = connect(context, backlog);
                     var watch = new DriftWatch(context, backend, backlog, adoption);
                     watches.put(target, watch);
                     Thread.ofVirtual().name("trimtab-drift-" + target).start(watch);
                     try {
-                        new Reconciler(context, backend, backlog, term, () -> applied(target, watch)).run();
+                        new Reconciler(context, backend, backlog, term, () -> applied(target, watch), watch::look)
+                                .run();
                     } finally {
                         watch.end();
                         watches.remove(target, watch);
@@ -255,7 +261,6 @@ public final class Southbound implements AutoCloseable {
                 .map(view -> new Observation(target, view.model(), targets, context.report(), clock, initialSync));
         Runnable onSession = () -> {
             backlog.signal();
-            Optional.ofNullable(watches.get(target)).ifPresent(DriftWatch::connected);
             Backend connected = backend.get();
             if (connected != null) {
                 observation.ifPresent(looks -> looks.look(connected));
@@ -312,12 +317,19 @@ public final class Southbound implements AutoCloseable {
     public void close() {
         closed = true;
         dispatcher.interrupt();
+        List<Running> stopping;
         synchronized (this) {
-            running.values().forEach(present -> {
-                present.end();
-                present.thread().interrupt();
-            });
+            stopping = List.copyOf(running.values());
             running.clear();
+        }
+        stopping.forEach(present -> {
+            present.end();
+            present.thread().interrupt();
+        });
+        long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        for (Running present : stopping) { // an answer that has just come is still recorded
+            Uninterruptibles.joinUninterruptibly(
+                    present.thread(), Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
         }
         results.close();
         reports.close();

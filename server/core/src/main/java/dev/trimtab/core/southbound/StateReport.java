@@ -12,8 +12,10 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +39,14 @@ final class StateReport {
     private List<SystemHealth> systems = List.of();
     /** How many the last comparison found. */
     private int differences;
+    /** Why it is not known what the backend has; empty while there is evidence. A comparison that begins later clears it. */
+    private String unverified = "";
+    /** Counts the reasons for doubt. */
+    private long doubts;
+    /** Whether a Set that got no answer may still overwrite something. */
+    private boolean awaitsLateSet;
+
+    private final SequencedSet<Path> leftBehind = new LinkedHashSet<>();
 
     StateReport(TargetId target, StateReports reports, InstantSource clock) {
         this.reports = reports;
@@ -64,6 +74,8 @@ final class StateReport {
         List<Edit> edits = new ArrayList<>();
         systems.forEach(system -> edits.add(new Edit.Delete(entry(system), "{}")));
         edits.add(new Edit.Delete(state.child("drift"), "{}"));
+        edits.add(new Edit.Delete(state.child("left-behind"), "[]"));
+        edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         report(edits);
         end();
     }
@@ -95,13 +107,64 @@ final class StateReport {
         put(sync("pending"));
     }
 
-    synchronized void applied(Revision revision) {
+    /** @param isThreatened whether a Set that got no answer may still overwrite something of it */
+    synchronized void applied(Revision revision, boolean isThreatened) {
+        awaitsLateSet = isThreatened;
         List<Edit> edits = new ArrayList<>();
-        edits.add(new Edit.Delete(state.child("last-error"), "\"\""));
+        edits.add(doubt());
         edits.add(sync("in-sync"));
         edits.add(leaf("applied-revision", revision.toString()));
         edits.add(contact());
         report(edits);
+    }
+
+    /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
+    synchronized void unverified(String reason) {
+        doubts++;
+        unverified = reason;
+        if (sync.equals("in-sync")) {
+            put(doubt(), sync(sync));
+        }
+    }
+
+    /** For {@link #drift}; asked before a comparison begins. */
+    synchronized long doubts() {
+        return doubts;
+    }
+
+    private Edit doubt() {
+        if (awaitsLateSet) {
+            return error("an earlier Set got no answer and may still arrive; what it touched will be sent again");
+        }
+        return unverified.isEmpty() ? new Edit.Delete(state.child("last-error"), "\"\"") : error(unverified);
+    }
+
+    /** Whether the backend gets the term with each change. */
+    void arbitration(boolean isUsed) {
+        put(new Edit.Put(state.child("master-arbitration"), json(isUsed), null));
+    }
+
+    /** The entries that were deleted here and are still on the backend, the oldest first. */
+    synchronized List<Path> leftBehind() {
+        return List.copyOf(leftBehind);
+    }
+
+    synchronized void leftBehind(List<Path> more, List<Path> gone) {
+        boolean isChanged = leftBehind.removeAll(gone);
+        if (!leftBehind.addAll(more) && !isChanged) {
+            return;
+        }
+        while (leftBehind.size() > DIFFERENCES_MAX) {
+            leftBehind.removeFirst();
+        }
+        Path list = state.child("left-behind");
+        put(
+                leftBehind.isEmpty()
+                        ? new Edit.Delete(list, "[]")
+                        : new Edit.Put(
+                                list,
+                                json(leftBehind.stream().map(Path::toString).toList()),
+                                null));
     }
 
     synchronized void refused(String reason) {
@@ -165,15 +228,30 @@ final class StateReport {
                 .max(Comparator.naturalOrder())
                 .orElse(SystemHealth.Status.IN_SYNC);
         return switch (worst) {
-            case IN_SYNC -> differences > 0 ? "drifted" : "in-sync";
+            case IN_SYNC -> {
+                if (differences > 0) {
+                    yield "drifted";
+                }
+                yield awaitsLateSet || !unverified.isEmpty() ? "not-verified" : "in-sync";
+            }
             case WAITING -> "pending";
             case REFUSED, UNREACHABLE -> worst.text();
         };
     }
 
-    /** The backend was compared with what it was given. */
-    synchronized void drift(int found) {
+    /**
+     * The backend was compared with what it was given.
+     *
+     * @param doubtsBefore what {@link #doubts} answered when the comparison began
+     */
+    synchronized void drift(int found, long doubtsBefore) {
         differences = found;
+        if (doubts == doubtsBefore && !unverified.isEmpty()) {
+            unverified = "";
+            if (sync.equals("in-sync")) {
+                put(doubt());
+            }
+        }
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         put(
                 new Edit.Put(state.child("drift"), json(Map.of("checked", now.toString(), "differences", found)), null),

@@ -1,7 +1,7 @@
 package dev.trimtab.core.southbound;
 
-import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
@@ -13,50 +13,44 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The places at which two configurations of one model have to be compared, from the paths of the edits between them. */
 final class Touched {
-    private final TargetSnapshot before;
-    private final TargetSnapshot after;
-    private final Map<Path, Boolean> reordered = new HashMap<>();
-
-    private Touched(TargetSnapshot before, TargetSnapshot after) {
-        this.before = before;
-        this.after = after;
-    }
+    private Touched() {}
 
     /**
-     * The outermost of {@code paths}. Entries that the user moved are there as their list, since one entry does not show its place.
-     * Annotations are left out: they are for the clients of this server.
+     * The places of {@code paths}. Annotations are left out: they are for the clients of this server.
+     *
+     * @param isWhole whether an ordered list stands for what changed in it, since one entry does not show its place
      */
-    static List<Path> places(TargetSnapshot before, TargetSnapshot after, List<Path> paths) {
-        var touched = new Touched(before, after);
-        return outermost(paths.stream()
+    static List<Path> places(LoadedModel model, List<Path> paths, Predicate<Path> isWhole) {
+        Map<Path, Boolean> lists = new HashMap<>();
+        return paths.stream()
                 .filter(path -> !Annotations.isAt(path))
-                .map(touched::place)
-                .toList());
+                .map(path -> place(model, path, list -> lists.computeIfAbsent(list, isWhole::test)))
+                .toList();
     }
 
-    private Path place(Path path) {
-        SchemaNode node = after.model().root();
-        Path list = Path.ROOT;
+    private static Path place(LoadedModel model, Path path, Predicate<Path> isWhole) {
+        SchemaNode node = model.root();
+        Path above = Path.ROOT;
         for (PathElement element : path.elements()) {
             node = node.child(element.name());
             if (node == null) {
                 break;
             }
-            Path whole = list.child(element.name());
-            boolean isOrdered = node.kind() == Kind.LIST && node.orderedByUser();
-            if (isOrdered && reordered.computeIfAbsent(whole, at -> UserOrder.differs(before, after, at))) {
-                return whole;
+            Path list = above.child(element.name());
+            if (node.kind() == Kind.LIST && node.orderedByUser() && isWhole.test(list)) {
+                return list;
             }
-            list = list.child(element);
+            above = above.child(element);
         }
         return path;
     }
 
     /** Without the paths that lie below another one. */
-    private static List<Path> outermost(List<Path> paths) {
+    static List<Path> outermost(List<Path> paths) {
         List<Path> sorted = new ArrayList<>(new LinkedHashSet<>(paths));
         sorted.sort(Comparator.comparingInt(path -> path.elements().size()));
         Set<Path> kept = new LinkedHashSet<>();

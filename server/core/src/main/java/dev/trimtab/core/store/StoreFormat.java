@@ -29,6 +29,8 @@ import java.util.UUID;
 public final class StoreFormat {
     /** Added to the status of a result that is followed by what it skipped. */
     private static final int SKIPS = 0x10;
+    /** Added to the status of a result that is followed by the transaction that undid it. */
+    private static final int UNDONE = 0x20;
 
     private StoreFormat() {}
 
@@ -125,11 +127,14 @@ public final class StoreFormat {
             case SUPERSEDED -> 2;
         };
         boolean skips = !result.skipped().equals(Skipped.NONE);
-        out.writeByte(skips ? status | SKIPS : status);
+        out.writeByte(status | (skips ? SKIPS : 0) | (result.undoneBy() > 0 ? UNDONE : 0));
         Instant time = result.time();
         out.writeLong(time.getEpochSecond());
         out.writeInt(time.getNano());
         out.writeUTF(result.message());
+        if (result.undoneBy() > 0) {
+            out.writeLong(result.undoneBy());
+        }
         if (skips) {
             writeRuns(result.skipped().all(), out);
             writeRuns(result.skipped().refused(), out);
@@ -142,7 +147,8 @@ public final class StoreFormat {
         var revision = new Revision(in.readLong());
         int status = in.readByte();
         Instant time = Instant.ofEpochSecond(in.readLong(), in.readInt());
-        var result = new TargetResult(target, index, revision, status(status & ~SKIPS), time, in.readUTF());
+        var result = new TargetResult(target, index, revision, status(status & ~(SKIPS | UNDONE)), time, in.readUTF())
+                .undoneBy((status & UNDONE) == 0 ? 0 : in.readLong());
         return (status & SKIPS) == 0 ? result : result.skipping(new Skipped(readRuns(in), readRuns(in)));
     }
 

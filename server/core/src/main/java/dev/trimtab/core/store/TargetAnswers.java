@@ -33,7 +33,9 @@ final class TargetAnswers {
             advance(result); // first: the note replaces a refusal of the same transaction
             confirm(result);
         }
-        note(result.skipping(Skipped.NONE));
+        TargetResult before = results.getOrDefault(result.index(), Map.of()).get(result.target());
+        long undoneBy = Math.max(result.undoneBy(), before == null ? 0 : before.undoneBy()); // a retry does not know
+        note(result.skipping(Skipped.NONE).undoneBy(undoneBy));
     }
 
     /** The newest confirmation has what all of them skipped. Each counts only for the revisions since the one before it. */

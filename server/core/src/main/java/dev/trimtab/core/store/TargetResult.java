@@ -15,11 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param index the transaction
  * @param revision the target's revision that was sent
  * @param time when the answer came
- * @param message the backend's reason for a refusal, at most 1,000 characters; empty otherwise
+ * @param message the backend's reason for a refusal, or what is not in effect of a confirmed change; at most 1,000 characters
  * @param skipped of a confirmation: the earlier revisions that it does not answer for
+ * @param undoneBy of a refusal: the transaction that has undone the refused one; 0 if none has
  */
 public record TargetResult(
-        TargetId target, long index, Revision revision, Status status, Instant time, String message, Skipped skipped) {
+        TargetId target,
+        long index,
+        Revision revision,
+        Status status,
+        Instant time,
+        String message,
+        Skipped skipped,
+        long undoneBy) {
     /** Kept of each target and each status. For the others the newest confirmation answers, with what it has {@link Skipped}. */
     public static final int KEPT = 64;
 
@@ -46,12 +54,22 @@ public record TargetResult(
 
     /** A result that skips nothing. */
     public TargetResult(TargetId target, long index, Revision revision, Status status, Instant time, String message) {
-        this(target, index, revision, status, time, message, Skipped.NONE);
+        this(target, index, revision, status, time, message, Skipped.NONE, 0);
     }
 
     /** The same result with other revisions that it does not answer for. */
     public TargetResult skipping(Skipped revisions) {
-        return new TargetResult(target, index, revision, status, time, message, revisions);
+        return new TargetResult(target, index, revision, status, time, message, revisions, undoneBy);
+    }
+
+    /** The same result of a transaction that another one has undone. */
+    public TargetResult undoneBy(long transaction) {
+        return new TargetResult(target, index, revision, status, time, message, skipped, transaction);
+    }
+
+    /** The same result with another message. */
+    public TargetResult saying(String other) {
+        return new TargetResult(target, index, revision, status, time, other, skipped, undoneBy);
     }
 
     /** Whether the backend said no to it, whatever it has taken since. */
@@ -86,18 +104,23 @@ public record TargetResult(
         Skipped skipped = newest.skipped();
         String refusal = "the backend took a later transaction, with what is left of this one; it had refused this one";
         String message = "";
+        long undoneBy = noted == null ? 0 : noted.undoneBy();
         if (noted != null && noted.status() == Status.REFUSED && newest.index() > index) {
-            message = refusal + ": " + noted.message();
+            message = undoneBy > 0 && !noted.message().isEmpty() ? noted.message() : refusal + ": " + noted.message();
         } else if (skipped.refused().contains(revision.value())) {
             message = refusal;
         }
         boolean isApplied = message.isEmpty() && !skipped.all().contains(revision.value());
+        if (isApplied && noted != null && noted.status() == Status.APPLIED) {
+            message = noted.message();
+        }
         return new TargetResult(
-                newest.target(),
-                index,
-                revision,
-                isApplied ? Status.APPLIED : Status.SUPERSEDED,
-                newest.time(),
-                message);
+                        newest.target(),
+                        index,
+                        revision,
+                        isApplied ? Status.APPLIED : Status.SUPERSEDED,
+                        newest.time(),
+                        message)
+                .undoneBy(undoneBy);
     }
 }

@@ -18,9 +18,20 @@ public record ConnectionSettings(
         Duration connectTimeout,
         Duration requestTimeout,
         boolean exclusive,
-        Drift drift) {
+        Drift drift,
+        Messages messages) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
+    }
+
+    /**
+     * How large a Set may be.
+     *
+     * @param bytesMax the largest message that the backend takes
+     * @param sendInParts whether a larger change is sent as several Sets, and not refused
+     */
+    public record Messages(long bytesMax, boolean sendInParts) {
+        public static final Messages UNBOUNDED = new Messages(Long.MAX_VALUE, false);
     }
 
     /**

@@ -215,8 +215,7 @@ public final class History {
                                 .decide(principal, Action.READ, result.target())
                                 .allows(Path.ROOT)
                 ? result
-                : new TargetResult(
-                        result.target(), result.index(), result.revision(), result.status(), result.time(), HIDDEN);
+                : result.saying(HIDDEN);
     }
 
     private Optional<Transaction> seen(Principal principal, Transaction transaction) {

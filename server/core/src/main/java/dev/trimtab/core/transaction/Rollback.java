@@ -1,5 +1,7 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
@@ -30,6 +32,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The command that undoes a transaction: what the transaction changed is as it was before, whatever else has changed since.
@@ -38,6 +42,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * that was migrated has changed as a whole.
  */
 final class Rollback {
+    private static final Logger log = LoggerFactory.getLogger(Rollback.class);
+
     private final Transaction transaction;
     private final Targets targets;
     private final List<Operation> operations = new ArrayList<>();
@@ -53,6 +59,21 @@ final class Rollback {
         var rollback = new Rollback(transaction, targets);
         transaction.targets().forEach(rollback::undo);
         return rollback;
+    }
+
+    /** Notes at the backends' refusals of a transaction which one has undone it. The undo stands also if the note fails. */
+    static void noteUndone(long index, CommitResult undo, ConfigStore store) {
+        List<TargetResult> refusals = store.results(index).stream()
+                .filter(result -> undo.index() > 0 && result.status() == TargetResult.Status.REFUSED)
+                .map(refusal -> refusal.undoneBy(undo.index()))
+                .toList();
+        try {
+            if (!refusals.isEmpty()) {
+                store.record(refusals);
+            }
+        } catch (FailureException e) {
+            log.atWarn().addKeyValue("transaction", index).log("the history does not show that it was undone");
+        }
     }
 
     /** The command for the present configurations; it is a conflict if one of them changes before it is committed, and then made anew. */

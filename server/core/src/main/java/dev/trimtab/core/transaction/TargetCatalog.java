@@ -108,7 +108,16 @@ final class TargetCatalog {
                 Boolean.parseBoolean(leaf(leaves, "/connection/exclusive")),
                 new Drift(
                         Drift.Policy.valueOf(leaf(leaves, "/connection/drift").toUpperCase(Locale.ROOT)),
-                        Duration.ofSeconds(Long.parseLong(leaf(leaves, "/connection/drift-interval")))));
+                        Duration.ofSeconds(Long.parseLong(leaf(leaves, "/connection/drift-interval")))),
+                messages(leaves));
+    }
+
+    private static ConnectionSettings.Messages messages(Map<Path, List<String>> leaves) {
+        String bytesMax = optional(leaves, "/connection/message-bytes-max");
+        return bytesMax == null
+                ? ConnectionSettings.Messages.UNBOUNDED
+                : new ConnectionSettings.Messages(
+                        Long.parseLong(bytesMax), Boolean.parseBoolean(leaf(leaves, "/connection/send-in-parts")));
     }
 
     private static @Nullable String optional(Map<Path, List<String>> leaves, String path) {

@@ -290,7 +290,9 @@ public final class TransactionService implements AutoCloseable {
         var key = IdempotencyKey.of(request);
         Optional<CommitResult> earlier = key.isNone() ? Optional.empty() : earlier(request.principal(), key.text());
         if (earlier.isEmpty()) {
-            return commit(undoing(request), key, AuditEvent.Action.ROLLBACK, abandoned);
+            CommitResult result = commit(undoing(request), key, AuditEvent.Action.ROLLBACK, abandoned);
+            Rollback.noteUndone(request.index(), result, store);
+            return result;
         }
         long index = earlier.get().index();
         if (!History.find(index, store).idempotencyKey().standsForSameAs(key)) {

@@ -85,7 +85,7 @@ class DifferenceTest {
 
     private static List<String> difference(TargetSnapshot from, TargetSnapshot to, String... touched) {
         return words(Difference.between(
-                1, from, to, Stream.of(touched).map(Path::parse).toList()));
+                1, List.of(from), to, Stream.of(touched).map(Path::parse).toList()));
     }
 
     private static List<String> words(BackendChange change) {

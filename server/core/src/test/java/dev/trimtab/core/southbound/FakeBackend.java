@@ -3,31 +3,38 @@ package dev.trimtab.core.southbound;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.southbound.Backend.Reading;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
@@ -50,6 +57,11 @@ final class FakeBackend implements Backend {
     private volatile boolean concealed;
     private volatile boolean denies;
     private volatile boolean starting;
+    private volatile boolean acceptsCredentials = true;
+    private volatile boolean delaysNext;
+    private volatile @Nullable BackendChange delayed;
+    private volatile @Nullable String refusedText;
+    private final List<Reading> ofVendor = new CopyOnWriteArrayList<>();
 
     FakeBackend(LoadedModel model, ConnectionSettings settings, Runnable onSession) {
         this(model, model.newTree(), settings, onSession);
@@ -86,6 +98,32 @@ final class FakeBackend implements Backend {
     /** Makes the next change, and its answer is lost. */
     synchronized void loseNextAnswer() {
         failures.add(new TimeoutException());
+    }
+
+    /** The next change gets no answer, and is made just after the one that follows it. */
+    void delayNextPastTheFollowing() {
+        delaysNext = true;
+    }
+
+    void acceptCredentials(boolean accepts) {
+        acceptsCredentials = accepts;
+    }
+
+    /** Refuses every change with this text in an update. */
+    void refuseWhatHas(String text) {
+        refusedText = text;
+    }
+
+    /** With every answer it reports a leaf that the model does not have. */
+    void reportAlso(String path, String text) {
+        ofVendor.add(new Reading(
+                Path.parse(path), new Value.Json(('"' + text + '"').getBytes(StandardCharsets.UTF_8), true)));
+    }
+
+    private void checkCredentials() throws BackendUnavailableException {
+        if (!acceptsCredentials) {
+            throw new BackendUnavailableException("wrong password");
+        }
     }
 
     /** Takes changes, and answers none until {@link #answer}. */
@@ -193,31 +231,70 @@ final class FakeBackend implements Backend {
         }
         answers.acquireUninterruptibly();
         answers.release();
+        checkCredentials();
+        String text = refusedText;
+        if (text != null
+                && change.updates().stream()
+                        .anyMatch(one -> new String(one.json(), StandardCharsets.UTF_8).contains(text))) {
+            throw new BackendRefusedException("not " + text);
+        }
+        if (delaysNext) {
+            delaysNext = false;
+            delayed = change;
+            throw new BackendUnavailableException("no answer", true);
+        }
         switch (failure) {
             case BackendRefusedException refused -> throw refused;
             case BackendUnavailableException unavailable -> throw unavailable;
             case RuntimeException defect -> throw defect;
             case TimeoutException _ -> {
                 make(change);
-                throw new BackendUnavailableException("no answer");
+                throw new BackendUnavailableException("no answer", true);
             }
             case null -> make(change);
             default -> throw new IllegalArgumentException("not an answer of a backend", failure);
         }
+        BackendChange late = delayed;
+        if (late != null) {
+            delayed = null;
+            make(late);
+        }
     }
 
     private void make(BackendChange change) {
-        // Two steps: within one, yangtools gives an entry that goes and comes back its old place.
-        change(m -> change.deletes().forEach(path -> TreeEdits.delete(m, PathResolver.resolve(model, path))));
         change(m -> {
+            change.deletes().forEach(path -> TreeEdits.delete(m, PathResolver.resolve(model, path)));
             List<Edit> puts = new ArrayList<>();
             change.replacements()
                     .forEach(one ->
                             puts.add(new Edit.Put(one.path(), new String(one.json(), StandardCharsets.UTF_8), null)));
             TreeEdits.write(m, model, puts);
-            change.updates().forEach(one -> merge(m, one.path(), one.json()));
+            change.updates().forEach(one -> {
+                requireNoDuplicates(m, one);
+                merge(m, one.path(), one.json());
+            });
             own.forEach((path, json) -> merge(m, Path.parse(path), json.getBytes(StandardCharsets.UTF_8)));
         });
+    }
+
+    /** Devices that are built on ygot append the entries of an ordered list inside an update, and refuse those that they have. */
+    private void requireNoDuplicates(TreeDraft m, BackendChange.Update update) {
+        var sent = new TreeDraft(model.newOperationalTree().takeSnapshot().newModification());
+        merge(sent, update.path(), update.json());
+        Deque<Path> open = new ArrayDeque<>(List.of(update.path()));
+        while (!open.isEmpty()) {
+            for (Match child : PathResolver.expand(model, open.pop().child(PathElement.ANY), sent)) {
+                Instance at = child.instance();
+                if (at.isEntry() && at.schema().orderedByUser()) {
+                    assertThat(m.read(at.id()))
+                            .as("duplicate key %s", at.path())
+                            .isEmpty();
+                }
+                if (child.node() instanceof DataContainerNode) {
+                    open.push(at.path());
+                }
+            }
+        }
     }
 
     private void merge(TreeDraft m, Path path, byte[] json) {
@@ -240,20 +317,22 @@ final class FakeBackend implements Backend {
     }
 
     @Override
-    public List<Reading> read(Path at) throws BackendRefusedException {
+    public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
+        checkCredentials();
         if (concealed) {
             throw new BackendRefusedException("it has no Get");
         }
         Instance node = PathResolver.resolve(model, at);
-        return tree.takeSnapshot().readNode(node.id()).filter(_ -> !denies).stream()
+        Stream<Reading> present = tree.takeSnapshot().readNode(node.id()).filter(_ -> !denies).stream()
                 .map(found -> new Reading(
                         node.path(),
-                        new Value.Json(JsonWriter.text(node.schema(), found).getBytes(StandardCharsets.UTF_8), true)))
-                .toList();
+                        new Value.Json(JsonWriter.text(node.schema(), found).getBytes(StandardCharsets.UTF_8), true)));
+        return Stream.concat(present, ofVendor.stream()).toList();
     }
 
     @Override
     public List<Module> modules() throws BackendUnavailableException {
+        checkCredentials();
         if (starting) {
             starting = false;
             throw new BackendUnavailableException("it is starting");

@@ -9,6 +9,7 @@ import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.TargetId;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,13 +49,14 @@ class RemovedTargetTest {
                     settings,
                     Objects.requireNonNull(settings.connection()),
                     held,
+                    new LateSets(Clock.systemUTC(), Duration.ZERO),
                     server.targets(),
                     new Results(server.store()),
                     new StateReport(SHOP, new StateReports(server.targets(), Clock.systemUTC()), Clock.systemUTC()),
                     Clock.systemUTC());
             backlog.signal();
 
-            new Reconciler(context, backend, backlog, 1, () -> {}).run();
+            new Reconciler(context, backend, backlog, 1, () -> {}, () -> {}).run();
 
             assertThat(backlog.isClosed()).isTrue();
             assertThat(sent).isEmpty();

@@ -70,6 +70,16 @@ class ResultsTest {
         }
     }
 
+    @Test
+    void orderlyStopRecordsWhatIsQueued() throws InterruptedException {
+        results.add(List.of(answer(ONE, TargetResult.Status.APPLIED), answer(TWO, TargetResult.Status.REFUSED)));
+        results.start();
+
+        results.close();
+
+        assertThat(store.results(7)).hasSize(2);
+    }
+
     private static TargetResult answer(TargetId target, TargetResult.Status status) {
         return new TargetResult(target, 7, new Revision(1), status, Instant.EPOCH, "");
     }

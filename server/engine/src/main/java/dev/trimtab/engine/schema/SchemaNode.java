@@ -86,6 +86,7 @@ public final class SchemaNode {
         secretsBelow = isSecret() || children.stream().anyMatch(child -> child.secretsBelow);
         canonicalFormsBelow = children.stream().anyMatch(SchemaNode::hasCanonicalForms);
         mergesInParts = kind() == Kind.LEAF_LIST
+                || (kind() == Kind.LIST && orderedByUser() && !keys().isEmpty())
                 || children.stream()
                         .anyMatch(
                                 child -> child.mergesInParts || !child.choices().isEmpty());

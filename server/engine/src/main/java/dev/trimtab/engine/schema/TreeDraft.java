@@ -1,18 +1,23 @@
 package dev.trimtab.engine.schema;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.PathArgument;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 
 /**
@@ -26,6 +31,8 @@ public final class TreeDraft {
     private final @Nullable NormalizedNode before;
     private final Touched touched = new Touched();
     private final Set<YangInstanceIdentifier> shortened = new LinkedHashSet<>();
+    /** The entries and values that were deleted, by their ordered list or leaf-list. */
+    private final Map<YangInstanceIdentifier, Set<PathArgument>> deletedFrom = new HashMap<>();
 
     /** @param modification new, without any step */
     public TreeDraft(DataTreeModification modification) {
@@ -46,17 +53,20 @@ public final class TreeDraft {
     }
 
     public void write(YangInstanceIdentifier id, NormalizedNode node) {
+        forgetPlaces(id);
         touched.add(id);
         modification.write(id, node);
     }
 
     public void merge(YangInstanceIdentifier id, NormalizedNode node) {
+        forgetPlaces(id);
         touched.add(id);
         modification.merge(id, node);
     }
 
     /** Makes sure that a list entry or a presence container is there. */
     public void create(YangInstanceIdentifier id, DataContainerNode withoutContent) {
+        forgetPlaces(id);
         touched.addPlace(id);
         withoutContent.body().forEach(key -> touched.add(id.node(key.name())));
         modification.merge(id, withoutContent);
@@ -68,6 +78,48 @@ public final class TreeDraft {
         if (id.getLastPathArgument() instanceof NodeWithValue) {
             shortened.add(id.coerceParent());
         }
+    }
+
+    /** Deletes an entry of a list or a value of a leaf-list. If that is ordered and a later step adds it again, it comes last. */
+    public void deleteEntry(YangInstanceIdentifier id, boolean isOrdered) {
+        delete(id);
+        if (isOrdered) {
+            deletedFrom.computeIfAbsent(id.coerceParent(), _ -> new HashSet<>()).add(id.getLastPathArgument());
+        }
+    }
+
+    /**
+     * yangtools gives an entry that one modification deletes and adds again its old place. So before such an entry comes back, its list is
+     * written as it is without it.
+     *
+     * @param added an entry, or a leaf-list; the entries above a node are created before it
+     */
+    private void forgetPlaces(YangInstanceIdentifier added) {
+        if (deletedFrom.isEmpty() || added.isEmpty()) {
+            return;
+        }
+        YangInstanceIdentifier list = added.coerceParent();
+        if (deletedFrom.getOrDefault(list, Set.of()).contains(added.getLastPathArgument())) {
+            rewrite(list);
+        } else if (deletedFrom.containsKey(added)) {
+            rewrite(added);
+        }
+    }
+
+    private void rewrite(YangInstanceIdentifier list) {
+        boolean isLeafList = requireNonNull(deletedFrom.remove(list)).iterator().next() instanceof NodeWithValue;
+        var name = NodeIdentifier.create(list.getLastPathArgument().getNodeType());
+        NormalizedNode present = modification
+                .readNode(list)
+                .orElseGet(() -> isLeafList
+                        ? ImmutableNodes.newUserLeafSetBuilder()
+                                .withNodeIdentifier(name)
+                                .build()
+                        : ImmutableNodes.newUserMapBuilder()
+                                .withNodeIdentifier(name)
+                                .build());
+        touched.add(list);
+        modification.write(list, present);
     }
 
     /** Ends the change and gives what a tree can prepare. */

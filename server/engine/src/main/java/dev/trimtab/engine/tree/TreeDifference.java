@@ -147,8 +147,11 @@ final class TreeDifference {
         }
     }
 
-    /** yangtools compares ordered leaf-lists by their order and octets by their content. */
+    /** yangtools compares octets by their content. An ordered list is only compared here when its entries have moved. */
     private static boolean equalValues(SchemaNode schema, NormalizedNode before, NormalizedNode after) {
+        if (before instanceof MapNode) {
+            return false;
+        }
         boolean ordered = schema.kind() == Kind.LEAF_LIST && schema.orderedByUser();
         return ordered
                 ? Iterables.elementsEqual(((LeafSetNode<?>) before).body(), ((LeafSetNode<?>) after).body())

@@ -86,7 +86,7 @@ public final class TreeEdits {
         } else if (m.read(at.id()).isEmpty()) {
             return;
         } else if (at.isEntry() || at.id().getLastPathArgument() instanceof NodeWithValue) {
-            m.delete(at.id());
+            m.deleteEntry(at.id(), at.schema().orderedByUser());
         } else {
             TreeRemoval.remove(m, at.id().coerceParent(), at.schema().effective());
         }

@@ -21,8 +21,8 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import org.opendaylight.yangtools.yang.model.api.DataSchemaNode;
 
 /**
- * Merges a node into a tree. yangtools' own merge unites leaf-lists and refuses a second case of a choice, so that nodes with
- * either in them are taken apart; all others are merged in one call.
+ * Merges a node into a tree. yangtools' own merge unites leaf-lists and refuses a second case of a choice, and two merges
+ * of an ordered list do not keep their order. Nodes with one of these in them are taken apart; all others are merged in one call.
  */
 final class TreeMerge {
     private final TreeDraft m;
