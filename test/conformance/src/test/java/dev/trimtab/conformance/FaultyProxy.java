@@ -14,6 +14,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ final class FaultyProxy extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
     }
 
     private Server listen(int at) throws IOException {
-        return NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", at))
+        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), at))
                 .addService(this)
                 .build()
                 .start();
