@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -231,26 +232,30 @@ final class CallsTest {
     }
 
     @Test
-    void onlyHostsThatAreConfiguredAreCalled() {
-        try (Workflows workflows = server.engine(server.store)) {
+    void onlyHostsThatAreConfiguredAreCalled(@TempDir java.nio.file.Path folder) throws IOException {
+        // Every place is this test's own, so that nobody else is called if the check ever fails.
+        java.nio.file.Path file = Files.writeString(folder.resolve("private"), "{}");
+        var unlisted = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        String otherPort = "http://127.0.0.1:" + unlisted.getLocalPort();
+        try (unlisted;
+                Workflows workflows = server.engine(server.store)) {
             workflows.start();
 
             for (String place : List.of(
                     uri.replace("127.0.0.1", "localhost") + "/echo",
-                    "http://127.0.0.1/echo",
-                    uri.replace("127.0.0.1", "127.0.0.1@example.org") + "/echo",
-                    "http://169.254.169.254/latest/meta-data",
-                    "file:///etc/passwd")) {
+                    otherPort + "/echo",
+                    uri.replace("127.0.0.1", "127.0.0.1@localhost") + "/echo",
+                    file.toUri().toString())) {
                 assertThat(String.valueOf(run(workflows, place).problem()))
                         .contains("workflows may not call")
                         .contains("/system/workflows/http-host");
             }
             assertThat(keys).isEmpty();
             assertThat(String.valueOf(workflows
-                            .plan(Configured.ANN, "call", null, input("http://10.0.0.1/"))
+                            .plan(Configured.ANN, "call", null, input(otherPort + "/"))
                             .end()
                             .problem()))
-                    .contains("workflows may not call 10.0.0.1");
+                    .contains("workflows may not call 127.0.0.1");
         }
     }
 
