@@ -7,6 +7,7 @@ import com.google.protobuf.Parser;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.RegisteredExtension;
 import dev.trimtab.proto.v1.ExtensionNumber;
+import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
 import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
@@ -17,6 +18,12 @@ import java.util.Optional;
 public final class SetExtension {
     /** The number of options and outcomes among the registered extensions. */
     public static final int NUMBER = ExtensionNumber.EXTENSION_NUMBER_SET_VALUE;
+
+    /** The trailer in which an adapter says more of a refusal. */
+    public static final String REFUSAL_TRAILER = "trimtab-refusal";
+
+    /** Its value if only what the previous Set brought is refused again, and all that is new has been accepted. */
+    public static final String REFUSAL_REPEATED = "repeated";
 
     private SetExtension() {}
 
@@ -57,6 +64,19 @@ public final class SetExtension {
      */
     public static Optional<SetOutcome> outcome(List<Extension> extensions) {
         return find(NUMBER, extensions, SetOutcome.parser());
+    }
+
+    public static Extension of(Release release) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_RELEASE_VALUE, release);
+    }
+
+    /**
+     * The release among the extensions of a SetRequest.
+     *
+     * @throws MalformedExtensionException where it cannot be read or is there twice
+     */
+    public static Optional<Release> release(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_RELEASE_VALUE, extensions, Release.parser());
     }
 
     private static Extension extension(int number, MessageLite message) {

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit;
 import dev.trimtab.proto.gnmi.SetRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -14,9 +15,11 @@ import java.util.function.Supplier;
  * in Base64. A line with nothing but a term changes no configuration. Not thread-safe.
  */
 final class AcceptedFile {
+    private final Path path;
     private final Journal journal;
 
     AcceptedFile(Path path) {
+        this.path = path;
         this.journal = new Journal(path);
     }
 
@@ -59,6 +62,15 @@ final class AcceptedFile {
             journal.write(term + " " + Base64.getEncoder().encodeToString(change), () -> term + " " + json.get());
         } catch (IOException e) {
             throw new UncheckedIOException("the accepted configuration cannot be written", e);
+        }
+    }
+
+    /** Nothing may be written afterwards. */
+    void delete() {
+        try {
+            Files.deleteIfExists(path);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the accepted configuration cannot be deleted", e);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.codec.GnmiPrefix;
+import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModuleInfo;
@@ -61,7 +63,7 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
     public void get(GetRequest request, StreamObserver<GetResponse> observer) {
         answer(observer, () -> {
             bound(request.getPathCount());
-            return GetAnswer.of(targets.require(request.getPrefix().getTarget()).view(), request, now());
+            return GetAnswer.of(view(request), request, now());
         });
     }
 
@@ -74,6 +76,18 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
     public StreamObserver<SubscribeRequest> subscribe(StreamObserver<SubscribeResponse> observer) {
         return new SubscribeCall(
                 (ServerCallStreamObserver<SubscribeResponse>) observer, targets, operationsMax, this::now);
+    }
+
+    /** The accounting is given only to a Get that asks for it alone: it can be long. */
+    private TargetView view(GetRequest request) {
+        AdapterTarget target = targets.require(request.getPrefix().getTarget());
+        if (request.getPathCount() == 1) {
+            var path = GnmiPrefix.decode(request.getPrefix()).resolve(request.getPath(0));
+            if (Accounting.contains(path)) {
+                return target.accounting(path);
+            }
+        }
+        return target.view();
     }
 
     private CapabilityResponse capabilities() {
@@ -96,7 +110,12 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
             throw new Failure.Unsupported("union_replace is not supported").asException();
         }
         AdapterTarget target = targets.begin(request.getPrefix().getTarget());
-        target.set(request, claimed(request.getExtensionList()));
+        Term claimed = claimed(request.getExtensionList());
+        if (SetExtension.release(request.getExtensionList()).isPresent()) {
+            target.release(request, claimed, last -> targets.remove(target.id(), last));
+        } else {
+            target.set(request, claimed);
+        }
         targets.changed(target.id());
         var response = SetResponse.newBuilder().setPrefix(request.getPrefix()).setTimestamp(now());
         request.getDeleteList().forEach(path -> response.addResponse(result(path, Operation.DELETE)));

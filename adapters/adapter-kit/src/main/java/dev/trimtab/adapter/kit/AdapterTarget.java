@@ -4,6 +4,7 @@ import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.v1.Reminder;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,7 @@ final class AdapterTarget {
     private boolean knowsItsPast;
 
     private boolean isReminded;
+    private boolean isReleased;
 
     private AdapterTarget(TargetId id, TargetTree tree, AcceptedFile file, Backend backend, Term term) {
         this.id = id;
@@ -43,15 +46,21 @@ final class AdapterTarget {
         this.term = term;
     }
 
-    /** A target as the last run left it; empty if there was none. */
-    static AdapterTarget open(TargetId id, ServedModel served, AcceptedFile file, Backend backend) throws IOException {
+    /**
+     * A target as the last run left it; empty if there was none.
+     *
+     * @param least the term with which a target of this name was released
+     */
+    static AdapterTarget open(TargetId id, ServedModel served, AcceptedFile file, Backend backend, Term least)
+            throws IOException {
         var tree = new TargetTree(id, served);
         AcceptedFile.Accepted accepted = file.read();
         if (!accepted.json().isEmpty()) {
             tree.candidate(accepted.json()).commit();
         }
         accepted.since().forEach(request -> tree.candidate(request).commit());
-        var target = new AdapterTarget(id, tree, file, backend, accepted.term());
+        var target = new AdapterTarget(
+                id, tree, file, backend, accepted.term().compareTo(least) < 0 ? least : accepted.term());
         target.knowsItsPast = !accepted.json().isEmpty() || !accepted.since().isEmpty();
         return target;
     }
@@ -88,6 +97,9 @@ final class AdapterTarget {
     void set(SetRequest request, @Nullable Term claimed) throws BackendException {
         lock.lock();
         try {
+            if (isReleased) {
+                throw new BackendUnavailableException("target " + id + " has just been released");
+            }
             if (claimed != null) {
                 fence(claimed);
             }
@@ -102,6 +114,35 @@ final class AdapterTarget {
             candidate.commit();
             knowsItsPast = true;
             log.atInfo().addKeyValue("target", id).addKeyValue("term", term).log("configuration accepted");
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The accounting alone, which is cheaper than all state; see {@link Accounting#state}. */
+    TargetView accounting(Path path) {
+        return TargetView.of(tree.served(), null, Accounting.state(backend.remarks(id), path));
+    }
+
+    /**
+     * Carries out a last Set, if that has operations, and forgets the target. Does nothing if a later master has it.
+     *
+     * @param onReleased gets the last term; called before any other Set is answered
+     */
+    void release(SetRequest request, @Nullable Term claimed, Consumer<Term> onReleased) throws BackendException {
+        lock.lock();
+        try {
+            if (isReleased || (claimed != null && claimed.compareTo(term) < 0)) {
+                return;
+            }
+            if (request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount() > 0) {
+                set(request, claimed);
+            }
+            backend.release(id);
+            file.delete();
+            isReleased = true;
+            onReleased.accept(claimed == null ? term : claimed);
+            log.atInfo().addKeyValue("target", id).log("target released");
         } finally {
             lock.unlock();
         }

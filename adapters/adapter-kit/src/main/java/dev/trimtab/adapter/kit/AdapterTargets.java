@@ -8,8 +8,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -29,6 +31,9 @@ final class AdapterTargets {
     private final int targetsMax;
     private final Map<TargetId, AdapterTarget> targets = new TreeMap<>();
     private final Set<Consumer<TargetId>> listeners = new CopyOnWriteArraySet<>();
+
+    /** The last terms of released targets, the oldest first: a late Set of their master must not begin them again. */
+    private final SequencedMap<TargetId, Term> released = new LinkedHashMap<>();
 
     AdapterTargets(ServedModel served, Backend backend, AdapterSettings settings) {
         this.served = served;
@@ -96,9 +101,18 @@ final class AdapterTargets {
         }
     }
 
+    /** Ends a target; the next Set that names it begins a new one. */
+    synchronized void remove(TargetId id, Term last) {
+        targets.remove(id);
+        released.putLast(id, last);
+        if (released.size() > targetsMax) {
+            released.pollFirstEntry();
+        }
+    }
+
     private AdapterTarget open(TargetId id) throws IOException {
         var file = new AcceptedFile(folder.resolve(id.value() + SUFFIX));
-        AdapterTarget target = AdapterTarget.open(id, served, file, backend);
+        AdapterTarget target = AdapterTarget.open(id, served, file, backend, released.getOrDefault(id, Term.NONE));
         targets.put(id, target);
         return target;
     }

@@ -55,6 +55,17 @@ public interface Backend extends AutoCloseable {
      */
     default void onStateChange(Consumer<TargetId> listener) {}
 
+    /**
+     * What is not in effect as it is written, of the configuration that {@link #apply} got last. Every other configured leaf is sent.
+     * Asks no system.
+     */
+    default List<Remark> remarks(TargetId target) {
+        return List.of();
+    }
+
+    /** The target was removed. What the system holds of it stays there, and is not checked, repaired or deleted any more. */
+    default void release(TargetId target) {}
+
     @Override
     void close();
 }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -61,7 +62,8 @@ final class ConfigurationWriter {
         Path path = Path.ROOT.child(PathResolver.pathName(member));
         List<Match> matches = PathResolver.expand(served.model(), path, root, existence, false);
         if (member.kind() == Kind.LIST && !matches.isEmpty()) {
-            ArrayNode entries = json.putArray(member.qualifiedName());
+            ArrayNode entries = member.orderedByUser() ? new UserOrderedList() : json.arrayNode();
+            json.set(member.qualifiedName(), entries);
             matches.forEach(entry -> entries.add(value(entry, existence, now)));
             return;
         }
@@ -86,9 +88,29 @@ final class ConfigurationWriter {
         byte[] text = JsonWriter.write(match.instance(), match.node(), WITH_DEFAULTS, Visibility.ALL, existence);
         try {
             JsonNode value = JSON.readTree(text);
+            markOrder(match.instance().schema(), value);
             return value instanceof ObjectNode members ? inside(match.instance().schema(), members) : value;
         } catch (IOException e) {
             throw new UncheckedIOException("what was written as JSON cannot be read", e);
+        }
+    }
+
+    /** JSON alone does not tell a translation which lists it must not sort. */
+    private static void markOrder(SchemaNode schema, JsonNode node) {
+        if (node.isArray()) {
+            node.forEach(entry -> markOrder(schema, entry));
+            return;
+        }
+        for (Map.Entry<String, JsonNode> member : node.properties()) {
+            SchemaNode child = member.getValue().isContainerNode() ? schema.child(member.getKey()) : null;
+            if (child != null) {
+                markOrder(child, member.getValue());
+                if (child.kind() == Kind.LIST
+                        && child.orderedByUser()
+                        && member.getValue() instanceof ArrayNode entries) {
+                    member.setValue(new UserOrderedList().addAll(entries));
+                }
+            }
         }
     }
 

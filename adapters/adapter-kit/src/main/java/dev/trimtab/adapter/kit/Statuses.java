@@ -1,9 +1,11 @@
 package dev.trimtab.adapter.kit;
 
 import dev.trimtab.codec.CodecException;
+import dev.trimtab.codec.SetExtension;
 import dev.trimtab.codec.UnsupportedValueException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import org.slf4j.Logger;
@@ -12,6 +14,9 @@ import org.slf4j.LoggerFactory;
 /** What went wrong, as gRPC says it. */
 final class Statuses {
     private static final Logger log = LoggerFactory.getLogger(Statuses.class);
+
+    private static final Metadata.Key<String> REFUSAL =
+            Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
 
     private Statuses() {}
 
@@ -51,7 +56,13 @@ final class Statuses {
 
     static StatusException of(BackendException failure) {
         return switch (failure) {
-            case BackendRefusedException refused -> described(Status.ABORTED, refused.reason());
+            case BackendRefusedException refused -> {
+                var trailers = new Metadata();
+                if (refused.isRepeated()) {
+                    trailers.put(REFUSAL, SetExtension.REFUSAL_REPEATED);
+                }
+                yield Status.ABORTED.withDescription(refused.reason()).asException(trailers);
+            }
             case BackendUnavailableException unavailable -> described(Status.UNAVAILABLE, unavailable.reason());
         };
     }

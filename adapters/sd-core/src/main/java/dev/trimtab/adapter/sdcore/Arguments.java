@@ -3,12 +3,13 @@ package dev.trimtab.adapter.sdcore;
 import dev.trimtab.adapter.kit.AdapterSettings;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
 /** What the command line says. */
-record Arguments(AdapterSettings settings, CoreOptions cores) {
+record Arguments(AdapterSettings settings, CoreOptions cores, SdCoreSettings patience) {
     static final String USAGE = """
             usage: trimtab-sd-core --listen HOST:PORT --data DIR [OPTION]...
 
@@ -22,6 +23,9 @@ record Arguments(AdapterSettings settings, CoreOptions cores) {
               --authorities FILE   PEM certificates of those that sign the cores' own, where these are no public ones
               --forget CORE        the endpoint of a core that is gone for good, such as http://old-core:5000/config:
                                    when no slice needs it any more, nothing has to be deleted there
+              --request-timeout MS longest wait for an answer of a core or user plane; 5000 by default
+              --timeout-per-subscriber MS
+                                   added to it for each subscriber of a group or slice that is written; 100 by default
               --help               show this
 
             Which cores and user planes it speaks to is part of the configuration that it gets.""";
@@ -38,6 +42,9 @@ record Arguments(AdapterSettings settings, CoreOptions cores) {
         Optional<Path> accounts = Optional.empty();
         Optional<Path> authorities = Optional.empty();
         Set<URI> forgotten = new HashSet<>();
+        SdCoreSettings defaults = SdCoreSettings.defaults();
+        Duration timeout = defaults.requestTimeout();
+        Duration perSubscriber = defaults.timeoutPerSubscriber();
         for (int i = 0; i < args.length; i += 2) {
             String value = i + 1 < args.length ? args[i + 1] : "";
             switch (args[i]) {
@@ -47,6 +54,8 @@ record Arguments(AdapterSettings settings, CoreOptions cores) {
                 case "--accounts" -> accounts = Optional.of(Path.of(value));
                 case "--authorities" -> authorities = Optional.of(Path.of(value));
                 case "--forget" -> forgotten.add(core(value));
+                case "--request-timeout" -> timeout = millis(args[i], value);
+                case "--timeout-per-subscriber" -> perSubscriber = millis(args[i], value);
                 default -> throw new IllegalArgumentException("unknown argument '" + args[i] + "'");
             }
         }
@@ -58,7 +67,16 @@ record Arguments(AdapterSettings settings, CoreOptions cores) {
                 listen.substring(0, colon), Integer.parseInt(listen.substring(colon + 1)), Path.of(folder));
         return new Arguments(
                 credentials.map(settings::withCredentials).orElse(settings),
-                new CoreOptions(forgotten, accounts, authorities));
+                new CoreOptions(forgotten, accounts, authorities),
+                defaults.withTimeouts(timeout, perSubscriber));
+    }
+
+    private static Duration millis(String option, String value) {
+        if (!value.matches("[1-9]\\d{0,5}")) {
+            throw new IllegalArgumentException(
+                    option + " is followed by 1 to 999999 milliseconds, not by '" + value + "'");
+        }
+        return Duration.ofMillis(Long.parseLong(value));
     }
 
     private static URI core(String endpoint) {

@@ -39,6 +39,8 @@ final class DeviceGroups {
                 ConfigNode card = site.entry("sim-card", "sim-id", device, "sim-card");
                 if (card.isOn("enable")) {
                     card.optionalText("imsi").ifPresent(imsis::add);
+                } else {
+                    card.notNeeded("The SIM card is disabled.");
                 }
             }
         }
@@ -51,6 +53,10 @@ final class DeviceGroups {
         network.put("dnn", domain.text("dnn")).put("ue-ip-pool", domain.text("subnet"));
         domain.optionalText("dns-primary").ifPresent(address -> network.put("dns-primary", address));
         domain.optionalText("dns-secondary").ifPresent(address -> network.put("dns-secondary", address));
+        if (!domain.optionalText("admin-status").orElse("ENABLE").equals("ENABLE")) {
+            domain.notSent(
+                    "admin-status", "SD-Core cannot disable an IP domain. Disable its groups in their slices instead.");
+        }
         network.put("mtu", domain.number("mtu"));
         ConfigNode mbr = group.container("mbr");
         network.putObject("ue-dnn-qos")

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * What traffic of a slice passes: one rule for each endpoint of each application that the slice filters, then the rules that stand
- * for the slice's default behavior. An application without endpoints gives no rule.
+ * for the slice's default behavior. An application without endpoints gives one rule for its whole address.
  */
 final class FilteringRules {
     private static final BigInteger INT32_MAX = BigInteger.valueOf(Integer.MAX_VALUE);
@@ -31,7 +31,13 @@ final class FilteringRules {
         filters.sort(Comparator.comparingInt(filter -> filter.number("priority", 0))); // stable: then by application
         for (ConfigNode filter : filters) {
             ConfigNode application = root.entry("onf-application:application", "application-id", filter, "application");
-            for (ConfigNode endpoint : application.list("endpoint", "endpoint-id")) {
+            List<ConfigNode> endpoints = application.list("endpoint", "endpoint-id");
+            if (endpoints.isEmpty()) {
+                // No endpoint's rule has this name: identifiers have no underscore.
+                ObjectNode rule = rule(application.text("application-id") + "_all", filter, application);
+                rules.add(rule.set("traffic-class", TrafficClasses.unnamed()));
+            }
+            for (ConfigNode endpoint : endpoints) {
                 rules.add(rule(root, filter, application, endpoint));
             }
         }
@@ -42,11 +48,7 @@ final class FilteringRules {
             throws UntranslatableException {
         String name = application.text("application-id") + "-" + endpoint.text("endpoint-id");
         int firstPort = endpoint.number("port-start");
-        ObjectNode rule = rule(
-                name,
-                filter.number("priority", 0),
-                filter.isOn("allow") ? "permit" : "deny",
-                application.text("address"));
+        ObjectNode rule = rule(name, filter, application);
         rule.put("dest-port-start", firstPort)
                 .put("dest-port-end", endpoint.number("port-end", firstPort))
                 .put("protocol", PROTOCOLS.get(endpoint.text("protocol")));
@@ -55,6 +57,15 @@ final class FilteringRules {
         putBitrate(rule, "app-mbr-downlink", mbr, "downlink");
         rule.put("bitrate-unit", "bps").set("traffic-class", TrafficClasses.named(root, endpoint));
         return rule;
+    }
+
+    private static ObjectNode rule(String name, ConfigNode filter, ConfigNode application)
+            throws UntranslatableException {
+        return rule(
+                name,
+                filter.number("priority", 0),
+                filter.isOn("allow") ? "permit" : "deny",
+                application.text("address"));
     }
 
     /** The webconsole holds these in 32 bits and cuts what is larger; a promise it would break is refused here. */

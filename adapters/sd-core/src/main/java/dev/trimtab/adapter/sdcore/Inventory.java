@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * Registers the hardware that a slice names with the core that gets the slice.
@@ -18,7 +19,8 @@ import java.nio.charset.StandardCharsets;
 final class Inventory {
     private Inventory() {}
 
-    static void register(JsonHttp http, WantedObject networkSlice) throws BackendException {
+    /** @param longer as for the slice itself: the core writes the slices that name an entry again */
+    static void register(JsonHttp http, WantedObject networkSlice, Duration longer) throws BackendException {
         URI core = networkSlice.key().endpoint();
         JsonNode site = networkSlice.body().path("site-info");
         JsonNode upf = site.path("upf");
@@ -26,11 +28,11 @@ final class Inventory {
             var port = JsonNodeFactory.instance
                     .objectNode()
                     .put("port", upf.path("upf-port").asText());
-            http.send("PUT", uri(core, "upf", upf.path("upf-name").asText()), port);
+            http.sendSlow("PUT", uri(core, "upf", upf.path("upf-name").asText()), port, longer);
         }
         for (JsonNode cell : site.path("gNodeBs")) {
             var tac = JsonNodeFactory.instance.objectNode().set("tac", cell.path("tac"));
-            http.send("PUT", uri(core, "gnb", cell.path("name").asText()), tac);
+            http.sendSlow("PUT", uri(core, "gnb", cell.path("name").asText()), tac, longer);
         }
     }
 

@@ -59,6 +59,8 @@ final class NetworkSlices {
                 String name = cell.text("small-cell-id");
                 SdCoreTranslation.checkName(cell.path(), name);
                 cells.addObject().put("name", name).put("tac", tac(cell));
+            } else {
+                cell.notNeeded("The cell is disabled.");
             }
         }
         return cells;

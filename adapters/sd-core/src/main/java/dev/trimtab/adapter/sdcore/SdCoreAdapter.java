@@ -33,7 +33,7 @@ public final class SdCoreAdapter {
         AdapterServer adapter;
         try {
             arguments = Arguments.parse(args);
-            adapter = start(arguments.settings(), SdCoreSettings.defaults(), arguments.cores());
+            adapter = start(arguments.settings(), arguments.patience(), arguments.cores());
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage() + System.lineSeparator() + Arguments.USAGE);
             System.exit(2);
@@ -72,7 +72,7 @@ public final class SdCoreAdapter {
         Subscribers subscribers = Subscribers.open(folder.resolve("subscribers.json"), client, Clock.systemUTC());
         return new ObjectsBackend(
                 new SdCoreTranslation(),
-                new SdCoreClient(client, subscribers),
+                new SdCoreClient(client, subscribers, patience.timeoutPerSubscriber()),
                 patience.objects(),
                 folder,
                 cores.forgotten());

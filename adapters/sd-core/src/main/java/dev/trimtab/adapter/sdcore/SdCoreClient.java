@@ -10,6 +10,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,10 +26,12 @@ final class SdCoreClient implements SystemClient {
 
     private final JsonHttp http;
     private final Subscribers subscribers;
+    private final ProvisioningTime provisioning;
 
-    SdCoreClient(JsonHttp http, Subscribers subscribers) {
+    SdCoreClient(JsonHttp http, Subscribers subscribers, Duration timeoutPerSubscriber) {
         this.http = http;
         this.subscribers = subscribers;
+        this.provisioning = new ProvisioningTime(http, timeoutPerSubscriber);
     }
 
     @Override
@@ -40,17 +43,19 @@ final class SdCoreClient implements SystemClient {
     public void put(WantedObject object, boolean isKnown) throws BackendException {
         ObjectKey key = object.key();
         http.forgetUnanswered(Kinds.uri(key));
+        Duration longer = provisioning.ofWrite(object, isKnown);
         if (key.kind().equals(Kinds.NETWORK_SLICE)) {
-            Inventory.register(http, object);
+            Inventory.register(http, object, longer);
         }
         boolean isReplaced = isKnown && key.kind().isReadable();
-        Answer answer = http.send(isReplaced ? "PUT" : "POST", Kinds.uri(key), object.body());
+        Answer answer = http.sendSlow(isReplaced ? "PUT" : "POST", Kinds.uri(key), object.body(), longer);
         if (isReplaced && (answer.status() == 404 || answer.status() == 405)) {
-            answer = http.send("POST", Kinds.uri(key), object.body());
+            answer = http.sendSlow("POST", Kinds.uri(key), object.body(), longer);
         } else if (!isReplaced && answer.status() == 409 && key.kind().isReadable()) {
-            answer = http.send("PUT", Kinds.uri(key), object.body());
+            answer = http.sendSlow("PUT", Kinds.uri(key), object.body(), longer);
         }
         answer.orRefuse(key.toString());
+        provisioning.noteHeld(key, object.body());
     }
 
     @Override
@@ -60,10 +65,11 @@ final class SdCoreClient implements SystemClient {
 
     @Override
     public void delete(ObjectKey key) throws BackendException {
-        Answer answer = http.send("DELETE", Kinds.uri(key), null);
+        Answer answer = http.sendSlow("DELETE", Kinds.uri(key), null, provisioning.ofDelete(key));
         if (answer.status() != 404) {
             answer.orRefuse(key.toString());
         }
+        provisioning.noteDeleted(key);
     }
 
     @Override
@@ -81,6 +87,7 @@ final class SdCoreClient implements SystemClient {
                 }
             }
         }
+        held.forEach(provisioning::noteHeld);
         return held;
     }
 

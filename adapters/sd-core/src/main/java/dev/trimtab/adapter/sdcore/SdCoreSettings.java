@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param userPlaneRefresh how old a message must be before it is repeated to a backend that does not say whether it has it: to a user
  *     plane, and to a core whose subscribers got their SIM keys after their group
  * @param settleTime how long a client may take to repeat what was accepted in part, before the part is taken back
+ * @param timeoutPerSubscriber added to the request timeout for each subscriber that a write makes the core provision or remove
  */
 public record SdCoreSettings(
         Duration requestTimeout,
@@ -21,7 +22,26 @@ public record SdCoreSettings(
         Duration retryPause,
         Duration checkInterval,
         Duration userPlaneRefresh,
-        Duration settleTime) {
+        Duration settleTime,
+        Duration timeoutPerSubscriber) {
+    /** With the default time for each subscriber. */
+    public SdCoreSettings(
+            Duration requestTimeout,
+            int attemptsMax,
+            Duration retryPause,
+            Duration checkInterval,
+            Duration userPlaneRefresh,
+            Duration settleTime) {
+        this(
+                requestTimeout,
+                attemptsMax,
+                retryPause,
+                checkInterval,
+                userPlaneRefresh,
+                settleTime,
+                Duration.ofMillis(100));
+    }
+
     public static SdCoreSettings defaults() {
         var http = HttpPatience.defaults();
         var objects = ObjectsSettings.defaults();
@@ -35,15 +55,23 @@ public record SdCoreSettings(
     }
 
     public SdCoreSettings withCheckInterval(Duration interval) {
-        return new SdCoreSettings(requestTimeout, attemptsMax, retryPause, interval, userPlaneRefresh, settleTime);
+        return new SdCoreSettings(
+                requestTimeout, attemptsMax, retryPause, interval, userPlaneRefresh, settleTime, timeoutPerSubscriber);
     }
 
     public SdCoreSettings withUserPlaneRefresh(Duration interval) {
-        return new SdCoreSettings(requestTimeout, attemptsMax, retryPause, checkInterval, interval, settleTime);
+        return new SdCoreSettings(
+                requestTimeout, attemptsMax, retryPause, checkInterval, interval, settleTime, timeoutPerSubscriber);
     }
 
     public SdCoreSettings withSettleTime(Duration time) {
-        return new SdCoreSettings(requestTimeout, attemptsMax, retryPause, checkInterval, userPlaneRefresh, time);
+        return new SdCoreSettings(
+                requestTimeout, attemptsMax, retryPause, checkInterval, userPlaneRefresh, time, timeoutPerSubscriber);
+    }
+
+    public SdCoreSettings withTimeouts(Duration request, Duration perSubscriber) {
+        return new SdCoreSettings(
+                request, attemptsMax, retryPause, checkInterval, userPlaneRefresh, settleTime, perSubscriber);
     }
 
     HttpPatience http() {

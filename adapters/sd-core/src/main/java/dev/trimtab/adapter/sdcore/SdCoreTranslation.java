@@ -2,9 +2,11 @@ package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.adapter.kit.objects.Omissions;
 import dev.trimtab.adapter.kit.objects.Translation;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
@@ -24,8 +26,7 @@ import java.util.regex.Pattern;
  *
  * <p>A slice becomes a network slice of its site's 5G or 4G core, a device group for each group that may use it, and a slice of
  * its user plane. A site without the endpoint of a core has nothing there yet, and that is no error: sites are written down
- * before they are built. Priority traffic rules, templates, radio shares and the status of IP domains have no counterpart in
- * SD-Core and reach no backend.
+ * before they are built. {@link NotSent} has what SD-Core does not get.
  */
 public final class SdCoreTranslation implements Translation {
     /** What the webconsole takes as a name. */
@@ -38,10 +39,14 @@ public final class SdCoreTranslation implements Translation {
 
     @Override
     public void translate(ConfigNode configuration, ConfigNode site, Wanted wanted) {
+        NotSent.ofSite(site);
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             try {
                 Optional<URI> core = endpoint(core(site, slice), "endpoint");
                 Optional<URI> home = core.isPresent() ? core : userPlane(site, slice);
+                if (core.isEmpty()) {
+                    NotSent.ofSliceWithoutCore(site, slice, groups(site, slice));
+                }
                 if (home.isPresent()) {
                     new SliceTranslation(configuration, site, slice, home.get(), wanted).translate(core.isPresent());
                 }
@@ -49,6 +54,17 @@ public final class SdCoreTranslation implements Translation {
                 wanted.refuse(places(site, slice), e);
             }
         }
+    }
+
+    @Override
+    public void combine(Combination all) {
+        SharedInventory.settle(all);
+        SliceMeters.settle(all);
+    }
+
+    @Override
+    public Omissions omissions() {
+        return NotSent.omissions();
     }
 
     @Override
@@ -84,7 +100,13 @@ public final class SdCoreTranslation implements Translation {
                 }
                 Optional<URI> userPlane = userPlane(site, slice);
                 if (userPlane.isPresent()) {
-                    add(Kinds.USER_PLANE_SLICE, userPlane.get(), UserPlaneSlices.body(site, slice, groups));
+                    add(
+                            Kinds.USER_PLANE_SLICE,
+                            userPlane.get(),
+                            UserPlaneSlices.body(site, slice, hasCore ? groups : List.of()));
+                }
+                if (hasCore) {
+                    NotSent.ofSlice(slice, userPlane.isPresent());
                 }
             } catch (UntranslatableException e) {
                 wanted.refuse(home, e);

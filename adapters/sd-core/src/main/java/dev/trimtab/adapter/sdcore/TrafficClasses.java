@@ -17,7 +17,7 @@ final class TrafficClasses {
     /** The class that {@code user} names; without a name, when it names none. */
     static ObjectNode named(ConfigNode root, ConfigNode user) throws UntranslatableException {
         if (!user.has("traffic-class")) {
-            return of("", QCI, ARP, PDB_MILLIS, PELR);
+            return unnamed();
         }
         ConfigNode named = root.entry("onf-traffic-class:traffic-class", "traffic-class-id", user, "traffic-class");
         return of(
@@ -26,6 +26,10 @@ final class TrafficClasses {
                 named.number("arp", ARP),
                 named.number("pdb", PDB_MILLIS),
                 named.number("pelr", PELR));
+    }
+
+    static ObjectNode unnamed() {
+        return of("", QCI, ARP, PDB_MILLIS, PELR);
     }
 
     static ObjectNode of(String name, int qci, int arp, int pdbMillis, int pelr) {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A slice as the user plane takes it: how fast it may be, and whose traffic it is. */
 final class UserPlaneSlices {
-    private static final BigInteger UINT64_MAX = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
+    static final BigInteger UINT64_MAX = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
 
     private UserPlaneSlices() {}
 

@@ -35,8 +35,8 @@ class SdCoreClientTest {
         var group = new ObjectKey(Kinds.DEVICE_GROUP, address, "cameras");
         var http = new JsonHttp(new HttpPatience(Duration.ofSeconds(20), 2, Duration.ZERO), Login.NONE);
 
-        try (var client =
-                new SdCoreClient(http, Subscribers.open(folder.resolve("subscribers"), http, Clock.systemUTC()))) {
+        try (var client = new SdCoreClient(
+                http, Subscribers.open(folder.resolve("subscribers"), http, Clock.systemUTC()), Duration.ZERO)) {
             client.delete(group);
             client.put(
                     new WantedObject(

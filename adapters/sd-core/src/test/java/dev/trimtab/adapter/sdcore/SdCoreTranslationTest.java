@@ -247,6 +247,31 @@ class SdCoreTranslationTest {
         assertThat(rule("video-wall-rtsp").path("protocol").asInt()).isEqualTo(number);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, permit", "false, deny"})
+    void anApplicationWithoutEndpointsGetsARuleForItsWholeAddress(boolean allow, String action) throws Exception {
+        ObjectNode application = enterprise.withObject("/onf-application:application/0");
+        application.remove("endpoint");
+        enterprise
+                .withObject(VIDEO)
+                .putArray("filter")
+                .addObject()
+                .put("allow", allow)
+                .set("application", application.get("application-id"));
+
+        JsonNode rule = translate(enterprise).stream()
+                .filter(object -> object.key().kind().equals(Kinds.NETWORK_SLICE)
+                        && object.key().name().equals("video"))
+                .findFirst()
+                .orElseThrow()
+                .body()
+                .at("/application-filtering-rules/0");
+
+        assertThat(rule.get("endpoint")).isEqualTo(application.get("address"));
+        assertThat(rule.path("action").asText()).isEqualTo(action);
+        assertThat(rule.fieldNames()).toIterable().doesNotContain("protocol", "dest-port-start", "dest-port-end");
+    }
+
     @Test
     void anEndpointWithoutLastPortHasOnePort() throws Exception {
         at(RTSP).remove("port-end");

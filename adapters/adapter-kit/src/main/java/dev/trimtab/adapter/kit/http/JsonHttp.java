@@ -60,20 +60,31 @@ public final class JsonHttp implements AutoCloseable {
 
     /** The answer to a request; logs in first where that is needed. */
     public Answer send(String method, URI uri, @Nullable JsonNode body) throws BackendException {
+        return sendSlow(method, uri, body, Duration.ZERO);
+    }
+
+    /** As {@link #send(String, URI, JsonNode)}, for a request that the system may work on {@code longer} than on others. */
+    public Answer sendSlow(String method, URI uri, @Nullable JsonNode body, Duration longer) throws BackendException {
         Optional<String> authorization = login.authorization(uri, Optional.empty());
-        Answer answer = send(method, uri, body, authorization);
+        Answer answer = send(method, uri, body, authorization, longer);
         if (answer.status() != 401) {
             return answer;
         }
         Optional<String> next = login.authorization(uri, authorization);
-        return next.isEmpty() || next.equals(authorization) ? answer : send(method, uri, body, next);
+        return next.isEmpty() || next.equals(authorization) ? answer : send(method, uri, body, next, longer);
     }
 
     /** The answer to a request with this header {@code Authorization}, or none. */
     public Answer send(String method, URI uri, @Nullable JsonNode body, Optional<String> authorization)
             throws BackendUnavailableException {
+        return send(method, uri, body, authorization, Duration.ZERO);
+    }
+
+    private Answer send(
+            String method, URI uri, @Nullable JsonNode body, Optional<String> authorization, Duration longer)
+            throws BackendUnavailableException {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri)
-                .timeout(patience.requestTimeout())
+                .timeout(patience.requestTimeout().plus(longer))
                 .header("Content-Type", "application/json")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
         authorization.ifPresent(value -> request.header("Authorization", value));

@@ -66,6 +66,11 @@ final class Change {
         }
     }
 
+    /** The systems that did not accept their part. */
+    Set<URI> failed() {
+        return failures.keySet();
+    }
+
     private boolean isRecovered(URI system, Recovery recovery) {
         try {
             systems.apply(system).recover(target, recovery, wanted.containsKey(system));

@@ -2,36 +2,47 @@ package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.UserOrderedList;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a configuration that knows its path, so that whoever finds a fault in it can say where. A list is indexed when it is read
  * first, so that references cost the same in a long one. For one thread.
+ *
+ * <p>A leaf whose value a translation reads counts as sent. To read a node as something that it is not, such as a leaf-list as a leaf,
+ * refuses the configuration.
  */
 public final class ConfigNode {
     private final JsonNode json;
     private final Path path;
-    private final Map<ListIndex, SortedMap<String, ConfigNode>> lists;
+    private final Map<ListIndex, Map<List<String>, ConfigNode>> lists;
     private final @Nullable Reads reads;
+    private final @Nullable Usage usage;
 
-    private record ListIndex(String list, String key) {}
+    private record ListIndex(String list, List<String> keys) {}
 
     /** @param json the node; a missing node stands for an empty container */
     private ConfigNode(
-            JsonNode json, Path path, Map<ListIndex, SortedMap<String, ConfigNode>> lists, @Nullable Reads reads) {
+            JsonNode json,
+            Path path,
+            Map<ListIndex, Map<List<String>, ConfigNode>> lists,
+            @Nullable Reads reads,
+            @Nullable Usage usage) {
         this.json = json;
         this.path = path;
         this.lists = lists;
         this.reads = reads;
+        this.usage = usage;
     }
 
     /** The root of a configuration in RFC 7951 JSON with its defaults filled in. */
@@ -40,12 +51,17 @@ public final class ConfigNode {
     }
 
     private static ConfigNode at(JsonNode json, Path path) {
-        return new ConfigNode(json, path, new HashMap<>(), null);
+        return new ConfigNode(json, path, new HashMap<>(), null, null);
     }
 
     /** The same node, with everything that is read of it noted. */
     ConfigNode noting(Reads into) {
-        return new ConfigNode(json, path, lists, into);
+        return new ConfigNode(json, path, lists, into, usage);
+    }
+
+    /** The same node, with the leaves that are read at and below it noted. */
+    ConfigNode using(@Nullable Usage into) {
+        return new ConfigNode(json, path, lists, reads, into);
     }
 
     JsonNode json() {
@@ -58,43 +74,98 @@ public final class ConfigNode {
 
     /** The container, as if empty when it is not there. At the root, names are qualified by their module. */
     public ConfigNode container(String name) {
-        return at(member(name), path.child(plain(name)));
+        JsonNode container = member(name);
+        if (!container.isObject() && !container.isMissingNode()) {
+            throw misread(name, "is not a container");
+        }
+        return at(container, path.child(plain(name))).using(usage);
     }
 
-    /** The entries of a list in the order of their keys. */
+    /**
+     * The entries of a list with one key, in the user's order if the list is {@code ordered-by user}, and otherwise sorted by
+     * their keys as text. For a list with several keys, use {@link #entries}.
+     */
     public List<ConfigNode> list(String name, String key) {
         member(name);
-        return List.copyOf(index(name, key).values());
+        if (json.path(name) instanceof UserOrderedList) {
+            return entries(name, key);
+        }
+        return index(name, List.of(key)).entrySet().stream()
+                .sorted(Comparator.comparing(entry -> entry.getKey().getFirst()))
+                .map(entry -> entry.getValue().using(usage))
+                .toList();
+    }
+
+    /**
+     * The entries of a list in the order of the configuration, which is the user's if the list is {@code ordered-by user}.
+     *
+     * @param keys all keys of the list
+     */
+    public List<ConfigNode> entries(String name, String... keys) {
+        member(name);
+        return index(name, List.of(keys)).values().stream()
+                .map(entry -> entry.using(usage))
+                .toList();
+    }
+
+    /** The values of a leaf-list in the order of the configuration; none if it is not there. */
+    public List<String> texts(String leafList) {
+        JsonNode values = member(leafList);
+        if (!values.isMissingNode() && (!values.isArray() || values.path(0).isContainerNode())) {
+            throw misread(leafList, "is not a leaf-list");
+        }
+        noteSent(leafList);
+        return values.valueStream().map(JsonNode::asText).toList();
     }
 
     /** The entry that the leaf {@code reference} of {@code from} names. */
     public ConfigNode entry(String name, String key, ConfigNode from, String reference) throws UntranslatableException {
         String wanted = from.text(reference);
-        ConfigNode entry = index(name, key).get(wanted);
+        ConfigNode entry = index(name, List.of(key)).get(List.of(wanted));
         if (reads != null) {
             reads.noteEntry(name, key, wanted, entry == null ? MissingNode.getInstance() : entry.json);
         }
         if (entry == null) {
             throw new UntranslatableException(from.path.child(reference), wanted, "refers to what does not exist");
         }
-        return entry;
+        return entry.using(usage);
     }
 
     /** What an entry is now, for the comparison with what was read of it before. */
     JsonNode present(String name, String key, String value) {
-        ConfigNode entry = index(name, key).get(value);
+        ConfigNode entry = index(name, List.of(key)).get(List.of(value));
         return entry == null ? MissingNode.getInstance() : entry.json;
     }
 
-    private SortedMap<String, ConfigNode> index(String name, String key) {
-        return lists.computeIfAbsent(new ListIndex(name, key), _ -> {
-            SortedMap<String, ConfigNode> entries = new TreeMap<>();
-            for (JsonNode entry : json.path(name)) {
-                String value = entry.path(key).asText();
-                entries.put(value, at(entry, path.child(new PathElement(plain(name), Map.of(key, value)))));
+    private Map<List<String>, ConfigNode> index(String name, List<String> keys) {
+        if (usage != null) {
+            usage.noteList(this, name, keys);
+        }
+        return lists.computeIfAbsent(new ListIndex(name, keys), _ -> {
+            JsonNode list = json.path(name);
+            if (!list.isArray() && !list.isMissingNode()) {
+                throw misread(name, "is not a list");
+            }
+            Map<List<String>, ConfigNode> entries = new LinkedHashMap<>();
+            for (JsonNode entry : list) {
+                if (!keys.stream().allMatch(entry::has)) {
+                    throw misread(name, "is not a list with the keys " + keys);
+                }
+                List<String> values =
+                        keys.stream().map(key -> entry.path(key).asText()).toList();
+                if (entries.put(values, at(entry, path.child(element(name, keys, entry)))) != null) {
+                    throw misread(name, "has more keys than " + keys + ": read it with entries and all its keys");
+                }
             }
             return entries;
         });
+    }
+
+    /** The last element of the path of a list entry. */
+    static PathElement element(String list, List<String> keys, JsonNode entry) {
+        Map<String, String> values = new LinkedHashMap<>();
+        keys.forEach(key -> values.put(key, entry.path(key).asText()));
+        return new PathElement(plain(list), values);
     }
 
     private JsonNode member(String name) {
@@ -105,17 +176,62 @@ public final class ConfigNode {
         return member;
     }
 
-    private static String plain(String name) {
+    /** The value of a leaf. That of the type {@code empty} is an array with null. */
+    private JsonNode leaf(String name) {
+        JsonNode value = member(name);
+        if (value.isContainerNode() && !value.path(0).isNull()) {
+            throw misread(name, "is not a leaf: read it with texts, entries or container");
+        }
+        noteSent(name);
+        return value;
+    }
+
+    private void noteSent(String leaf) {
+        if (usage != null) {
+            usage.noteLeaf(this, leaf);
+        }
+    }
+
+    private MisreadException misread(String name, String reason) {
+        return new MisreadException(path.child(plain(name)), reason);
+    }
+
+    static String plain(String name) {
         return name.substring(name.indexOf(':') + 1);
+    }
+
+    /** Says that this node asks for something that no system gets. The reason is a sentence as in {@link Remark}. */
+    public void notSent(String reason) {
+        remark(json, new Remark(path, Remark.Status.NOT_SENT, reason));
+    }
+
+    /** As {@link #notSent(String)}, of a member of this node, if that is configured. */
+    public void notSent(String name, String reason) {
+        remark(member(name), new Remark(path.child(plain(name)), Remark.Status.NOT_SENT, reason));
+    }
+
+    /** Says that this node asks nothing of a system, for example because it is disabled. */
+    public void notNeeded(String reason) {
+        remark(json, new Remark(path, Remark.Status.NOT_NEEDED, reason));
+    }
+
+    private void remark(JsonNode node, Remark remark) {
+        if (usage != null && !node.isMissingNode()) {
+            usage.note(remark);
+        }
     }
 
     /** The value of a key, which every entry of a list has. */
     public String key(String leaf) {
-        return member(leaf).asText();
+        return leaf(leaf).asText();
     }
 
+    /** Whether a member is configured. To ask does not count as sending it, unless it is a leaf of the type {@code empty}. */
     public boolean has(String leaf) {
         JsonNode value = member(leaf);
+        if (value.path(0).isNull()) {
+            noteSent(leaf);
+        }
         return !value.isMissingNode() && !value.isNull();
     }
 
@@ -126,12 +242,12 @@ public final class ConfigNode {
     }
 
     public Optional<String> optionalText(String leaf) {
-        return has(leaf) ? Optional.of(member(leaf).asText()) : Optional.empty();
+        return has(leaf) ? Optional.of(leaf(leaf).asText()) : Optional.empty();
     }
 
     /** A boolean that the model defaults to true. */
     public boolean isOn(String leaf) {
-        return member(leaf).asBoolean(true);
+        return leaf(leaf).asBoolean(true);
     }
 
     public int number(String leaf) throws UntranslatableException {

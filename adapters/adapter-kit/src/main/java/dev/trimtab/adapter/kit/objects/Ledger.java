@@ -269,4 +269,9 @@ final class Ledger {
             throw new UncheckedIOException("the ledger cannot be written", e);
         }
     }
+
+    /** What an object is while no change is under way; empty if it is not wanted then. */
+    synchronized Optional<JsonNode> settledBody(ObjectKey key) {
+        return Optional.ofNullable(entries.get(key)).map(LedgerEntry::settled);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -7,13 +8,15 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The ledgers of all targets. An object of a system belongs to one target only. Thread-safe. */
@@ -24,7 +27,7 @@ final class Ledgers {
     private final Collection<ObjectKind> kinds;
     private final InstantSource clock;
     private final Map<TargetId, Ledger> ledgers = new ConcurrentSkipListMap<>();
-    private final Map<ObjectKey, TargetId> owners = new ConcurrentHashMap<>();
+    private final NavigableMap<ObjectKey, TargetId> owners = new ConcurrentSkipListMap<>();
 
     private Ledgers(Path folder, Collection<ObjectKind> kinds, InstantSource clock) {
         this.folder = folder;
@@ -98,6 +101,26 @@ final class Ledgers {
             owners.put(object.key(), target);
             of(target).recover(object, isThere);
         }
+    }
+
+    /** What the systems have accepted of a target, and of the others. */
+    Combination.Held heldFor(TargetId target) {
+        return new Combination.Held() {
+            @Override
+            public Optional<JsonNode> own(ObjectKey key) {
+                return of(target).settledBody(key);
+            }
+
+            @Override
+            public List<JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
+                return owners.tailMap(new ObjectKey(kind, endpoint, ""), true).entrySet().stream()
+                        .takeWhile(owner -> owner.getKey().kind().equals(kind)
+                                && owner.getKey().endpoint().equals(endpoint))
+                        .filter(owner -> !owner.getValue().equals(target))
+                        .flatMap(owner -> of(owner.getValue()).settledBody(owner.getKey()).stream())
+                        .toList();
+            }
+        };
     }
 
     private void refuseOwned(ObjectKey key, TargetId owner) throws BackendException {

@@ -9,11 +9,11 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ final class ManagedSystem implements AutoCloseable {
     private final SystemsHealth health;
     private final Endpoints endpoints;
     private final ReentrantLock lock = new ReentrantLock(true);
-    private final Map<TargetId, Unfinished> unfinished = new HashMap<>();
+    private final Map<TargetId, Unfinished> unfinished = new ConcurrentHashMap<>();
 
     /** A change that an endpoint out of reach has not accepted yet. */
     private record Unfinished(List<WantedObject> wanted, Instant until) {}
@@ -110,6 +110,23 @@ final class ManagedSystem implements AutoCloseable {
             giveUp(target, e);
         } finally {
             saveAndUnlock(ledgers.of(target));
+        }
+    }
+
+    /** Whether a change of the target still waits for this system. Does not wait for the lock. */
+    boolean isUnfinished(TargetId target) {
+        return unfinished.containsKey(target);
+    }
+
+    /** Leaves what the system holds of a target as it is, and forgets it. */
+    void release(TargetId target) {
+        Ledger ledger = ledgers.of(target);
+        lock.lock();
+        try {
+            unfinished.remove(target);
+            ledger.forget(address);
+        } finally {
+            saveAndUnlock(ledger);
         }
     }
 

@@ -5,13 +5,16 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,10 +46,20 @@ public final class ObjectsBackend implements Backend {
     private final Map<TargetId, Translator> translators = new ConcurrentHashMap<>();
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
     private final Map<TargetId, Map<URI, Recovery>> recoveries = new ConcurrentHashMap<>();
+    /** What the systems that did not accept a target's last change were to hold, if that change was refused. */
+    private final Map<TargetId, Map<URI, Attempt>> failed = new ConcurrentHashMap<>();
+
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
     private final SystemsHealth health = new SystemsHealth(Clock.systemUTC(), target -> onStateChange.accept(target));
     private boolean isResumed;
+
+    /**
+     * What a system was to hold.
+     *
+     * @param sources needed if there are violations: then the objects do not show all that the configuration asks for
+     */
+    private record Attempt(SystemPart part, List<Wanted> sources) {}
 
     /** A system with its check in the background, and what it reported last. */
     private static final class Watched {
@@ -79,12 +92,50 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public void apply(TargetId target, Configuration configuration) throws BackendException {
-        Map<URI, SystemPart> wanted = translators
-                .computeIfAbsent(target, _ -> new Translator(translation))
-                .translate(configuration.json());
-        new Change(target, wanted, ledgers.of(target), health, address -> watched(address).system)
-                .apply(recoveries.getOrDefault(target, new TreeMap<>()));
+        Translator translator = translator(target);
+        Map<URI, SystemPart> wanted = translator.translate(configuration.json());
+        Map<URI, Attempt> before = failed.remove(target);
+        var change = new Change(target, wanted, ledgers.of(target), health, address -> watched(address).system);
+        try {
+            change.apply(recoveries.getOrDefault(target, new TreeMap<>()));
+        } catch (BackendRefusedException e) {
+            Map<URI, Attempt> now = new HashMap<>();
+            for (URI system : change.failed()) {
+                SystemPart part = wanted.getOrDefault(system, new SystemPart());
+                now.put(
+                        system,
+                        new Attempt(part, part.violations().isEmpty() ? List.of() : translator.sources(system)));
+            }
+            failed.put(target, now);
+            throw new BackendRefusedException(
+                    e.reason(), before != null && before.entrySet().containsAll(now.entrySet()));
+        }
         configurations.put(target, configuration.json());
+    }
+
+    private Translator translator(TargetId target) {
+        return translators.computeIfAbsent(target, _ -> new Translator(translation, ledgers.heldFor(target)));
+    }
+
+    @Override
+    public List<Remark> remarks(TargetId target) {
+        return translator(target).remarks(configurations.getOrDefault(target, MissingNode.getInstance()));
+    }
+
+    @Override
+    public void release(TargetId target) {
+        Set<URI> concerned = new TreeSet<>(ledgers.of(target).knownSystems());
+        systems.forEach((address, watched) -> {
+            if (watched.system.isUnfinished(target)) {
+                concerned.add(address);
+            }
+        });
+        concerned.forEach(address -> watched(address).system.release(target));
+        translators.remove(target);
+        configurations.remove(target);
+        recoveries.remove(target);
+        failed.remove(target);
+        health.retain(target, Set.of());
     }
 
     @Override

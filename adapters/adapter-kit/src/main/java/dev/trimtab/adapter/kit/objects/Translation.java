@@ -25,6 +25,17 @@ public interface Translation {
      */
     void translate(ConfigNode configuration, ConfigNode part, Wanted wanted) throws UntranslatableException;
 
+    /** Settles what concerns the objects of several parts. Called for every configuration, after its parts are translated. */
+    default void combine(Combination all) {}
+
+    /**
+     * The nodes that ask nothing of a system. A configured leaf that the translation does not read, and that is neither here nor {@linkplain
+     * ConfigNode#notSent(String) explained}, is reported as not sent without a reason. {@link Translations#unaccounted} finds those.
+     */
+    default Omissions omissions() {
+        return new Omissions();
+    }
+
     /**
      * What the systems of a configuration report, as RFC 7951 JSON: nodes of state, in lists with their keys.
      *

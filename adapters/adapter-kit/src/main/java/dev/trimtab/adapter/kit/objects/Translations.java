@@ -1,6 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +29,19 @@ public final class Translations {
         return parts.stream()
                 .flatMap(part -> part.objects().values().stream())
                 .sorted((one, other) -> one.key().compareTo(other.key()))
+                .toList();
+    }
+
+    /** Everything of a configuration that is not sent as it is written, and why. */
+    public static List<Remark> remarks(Translation translation, JsonNode configuration) {
+        return new Translator(translation).remarks(configuration);
+    }
+
+    /** The configured nodes that a translation neither sends, nor explains, nor refuses. A test of an adapter expects none. */
+    public static List<Path> unaccounted(Translation translation, JsonNode configuration) {
+        return remarks(translation, configuration).stream()
+                .filter(remark -> remark.reason().equals(LeafAudit.UNACCOUNTED))
+                .map(Remark::path)
                 .toList();
     }
 }

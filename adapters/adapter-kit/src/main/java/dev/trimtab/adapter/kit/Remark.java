@@ -1,0 +1,36 @@
+package dev.trimtab.adapter.kit;
+
+import dev.trimtab.model.Path;
+import java.util.Locale;
+
+/**
+ * Says why a configured node, with everything below it, is not in effect as it is written. Source: ADR 44.
+ *
+ * @param path a list without keys stands for all its entries
+ * @param reason a sentence without names and values of the configuration: people who may read only a part of it see it too
+ * @param enforced what the system has instead; empty unless the status is {@link Status#DIFFERS}
+ */
+public record Remark(Path path, Status status, String reason, String enforced) {
+    /** What became of the node. */
+    public enum Status {
+        /** The system cannot hold it, and gets nothing of the change. */
+        REFUSED,
+        /** It asks for something that no system gets. */
+        NOT_SENT,
+        /** It is sent, but the system enforces something else. */
+        DIFFERS,
+        /** It asks nothing of a system: a label, or something that is disabled or that nothing uses. */
+        NOT_NEEDED;
+
+        /** As the YANG module {@code trimtab-adapter} writes it. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** A remark without an enforced value. */
+    public Remark(Path path, Status status, String reason) {
+        this(path, status, reason, "");
+    }
+}

@@ -1,0 +1,80 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.model.Path;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The objects of all parts of one configuration, for what a system keeps only once although several objects name it. Not thread-safe.
+ */
+public final class Combination {
+    private final Wanted all;
+    private final Held held;
+    private final List<Remark> remarks = new ArrayList<>();
+
+    /** What the systems have accepted, as one target sees it. */
+    interface Held {
+        Held NOTHING = new Held() {};
+
+        default Optional<JsonNode> own(ObjectKey key) {
+            return Optional.empty();
+        }
+
+        default List<JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
+            return List.of();
+        }
+    }
+
+    Combination(Wanted all, Held held) {
+        this.all = all;
+        this.held = held;
+    }
+
+    /** The wanted objects of one kind, by endpoint. */
+    public Map<URI, List<WantedObject>> objects(ObjectKind kind) {
+        return all.systems().values().stream()
+                .flatMap(part -> part.objects().values().stream())
+                .filter(object -> object.key().kind().equals(kind))
+                .collect(Collectors.groupingBy(object -> object.key().endpoint(), TreeMap::new, Collectors.toList()));
+    }
+
+    /** An object of this target as it was in the last change that its system accepted; empty if it is new. */
+    public Optional<JsonNode> accepted(ObjectKey key) {
+        return held.own(key);
+    }
+
+    /** The objects of one kind that other targets have at an endpoint. They must not be changed. */
+    public List<JsonNode> ofOtherTargets(ObjectKind kind, URI endpoint) {
+        return held.ofOthers(kind, endpoint);
+    }
+
+    /** Gives a wanted object another body. The old one must not be changed: it is used again for the next configuration. */
+    public void replace(WantedObject object, ObjectNode body) {
+        Objects.requireNonNull(all.systems().get(object.system()))
+                .objects()
+                .put(object.key(), new WantedObject(object.key(), object.system(), object.origin(), body));
+    }
+
+    /** Says that the system enforces something else than a node says; see {@link Remark}. */
+    public void differs(Path node, String enforced, String reason) {
+        remarks.add(new Remark(node, Remark.Status.DIFFERS, reason, enforced));
+    }
+
+    /** As {@link Wanted#refuse(URI, UntranslatableException)}. */
+    public void refuse(URI system, UntranslatableException reason) {
+        all.refuse(system, reason);
+    }
+
+    List<Remark> remarks() {
+        return remarks;
+    }
+}

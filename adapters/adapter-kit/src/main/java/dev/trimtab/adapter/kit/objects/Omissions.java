@@ -1,0 +1,36 @@
+package dev.trimtab.adapter.kit.objects;
+
+import dev.trimtab.adapter.kit.Remark;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes of a model that ask nothing of a system, each with a sentence as in {@link Remark}. Nodes are named without keys and modules:
+ * {@code /site/sim-card/iccid}. Not changed once a translation has handed it out.
+ */
+public final class Omissions {
+    private final Map<String, String> always = new HashMap<>();
+    private final Map<String, String> unused = new HashMap<>();
+
+    /** These nodes are never sent. A name without a slash stands for every node of that name. */
+    public Omissions always(String reason, String... nodes) {
+        List.of(nodes).forEach(node -> always.put(node, reason));
+        return this;
+    }
+
+    /** These nodes are sent only if something uses them. The reason counts for each one of which the translation read nothing. */
+    public Omissions ifUnused(String reason, String... nodes) {
+        List.of(nodes).forEach(node -> unused.put(node, reason));
+        return this;
+    }
+
+    @Nullable String reasonAlways(String node, String name) {
+        return always.getOrDefault(node, always.get(name));
+    }
+
+    @Nullable String reasonUnused(String node) {
+        return unused.get(node);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.trimtab.adapter.sdcore;
+
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.Omissions;
+import java.util.List;
+
+/** What of the Aether model SD-Core does not get, and why. */
+final class NotSent {
+    private static final List<String> RADIO_SHARES = List.of("rrm-min", "rrm-max", "rrm-dedicated");
+
+    private NotSent() {}
+
+    static Omissions omissions() {
+        return new Omissions()
+                .always("It is a label for people.", "display-name", "description")
+                .always("A template only gives values to new slices.", "/template")
+                .always(
+                        "It is for monitoring, not for the core.",
+                        "/site/monitoring",
+                        "/site/connectivity-service/core-4g/acc-prometheus-url",
+                        "/site/connectivity-service/core-5g/acc-prometheus-url")
+                .always(
+                        "It is the address of a radio controller, not of a core.",
+                        "/site/connectivity-service/ran-5g-service")
+                .always("SD-Core knows a cell by its name and tracking area.", "/site/small-cell/address")
+                .always("SD-Core knows a subscriber by the IMSI alone.", "/site/device/imei", "/site/sim-card/iccid")
+                .always(
+                        "It only says how the site's IMSIs are made up.",
+                        "/site/imsi-definition/enterprise",
+                        "/site/imsi-definition/format")
+                .ifUnused(
+                        "No slice at a core uses it.",
+                        "/application",
+                        "/traffic-class",
+                        "/site/connectivity-service/core-4g",
+                        "/site/connectivity-service/core-5g",
+                        "/site/imsi-definition",
+                        "/site/small-cell",
+                        "/site/upf",
+                        "/site/upf/address",
+                        "/site/upf/port",
+                        "/site/ip-domain")
+                .ifUnused("It is not enabled in a slice at a core.", "/site/device-group")
+                .ifUnused("It has no SIM card, or is not enabled in a group of a slice at a core.", "/site/device")
+                .ifUnused("No device that is enabled in a slice at a core has it.", "/site/sim-card")
+                .ifUnused("The slice has no bit rate that a user plane could limit.", "/site/slice/mbr");
+    }
+
+    /** Says it of a site that has no core at all. */
+    static void ofSite(ConfigNode site) {
+        if (!hasCore(site)) {
+            site.notSent("The site has no endpoint of a core, so no core gets it.");
+        }
+    }
+
+    private static boolean hasCore(ConfigNode site) {
+        ConfigNode services = site.container("connectivity-service");
+        return services.container("core-4g").has("endpoint")
+                || services.container("core-5g").has("endpoint");
+    }
+
+    /** Says it of a slice whose generation has no core at its site. */
+    static void ofSliceWithoutCore(ConfigNode site, ConfigNode slice, List<ConfigNode> groups) {
+        if (hasCore(site)) {
+            String reason =
+                    "The site has no endpoint of a core for the slice's generation, 4G or 5G, so no core gets it.";
+            slice.notSent(reason);
+            groups.forEach(group -> group.notSent(reason));
+        }
+    }
+
+    /** Says it of the parts of a slice that SD-Core has no place for. */
+    static void ofSlice(ConfigNode slice, boolean hasUserPlane) {
+        for (ConfigNode rule : slice.list("priority-traffic-rule", "priority-traffic-rule-id")) {
+            rule.notSent("SD-Core has no priority traffic rules for single devices.");
+        }
+        ConfigNode shares = slice.container("xapp");
+        for (String share : RADIO_SHARES) {
+            if (shares.number(share, 0) != 0) {
+                shares.notSent(share, "Radio shares are for a radio controller, and SD-Core has none.");
+            }
+        }
+        ConfigNode mbr = slice.container("mbr");
+        if (!hasUserPlane && (mbr.has("uplink") || mbr.has("downlink"))) {
+            mbr.notSent("Only a user plane limits a slice, and the slice has no UPF with a config-endpoint.");
+        }
+    }
+}
