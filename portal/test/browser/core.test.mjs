@@ -61,4 +61,30 @@ describe('an enterprise with a mobile core', () => {
     const group = await (await fetch(`${core.at}/v1/device-group/cameras`)).text();
     assert.match(group, /31000000/);
   });
+
+  it('shows what no core gets, and calls nothing uncommitted in effect', async () => {
+    const slice = '/site[site-id=berlin]/slice[slice-id=video]';
+    const data = '/api/v1/targets/factory/data';
+    await portal.request('PATCH', `${data}/site/berlin/slice/video/xapp`, { 'rrm-min': 20 });
+    const { transaction } = await portal.request('POST', '/api/v1/transactions', {
+      operations: [{ operation: 'update', target: 'factory', path: '/site[site-id=oslo]', value: { 'site-id': 'oslo' } }],
+    });
+    const page = await portal.signedIn(`history/${transaction}`);
+    await page.getByText('applied, with exceptions').first().waitFor();
+
+    const visit = (path, place = '') => page.goto(`${portal.url}/portal/targets/factory${place}?path=${path}`);
+    await visit(slice);
+    await page.getByText('partly in effect').waitFor();
+    await page.getByText('Radio shares are for a radio controller').waitFor();
+    await visit('/site[site-id=oslo]');
+    await page.getByRole('link', { name: 'not sent' }).waitFor();
+    await visit(GROUP);
+    await page.getByRole('link', { name: 'in effect', exact: true }).waitFor();
+
+    await visit(GROUP, '/edit');
+    await page.getByLabel(/^\s*Uplink( optional)?\s*$/).fill('32000000');
+    await page.getByRole('button', { name: 'Add to changes' }).click();
+    await page.getByText('changed by you, not committed').waitFor();
+    assert.equal(await page.locator('tt-target-sync').count(), 0);
+  });
 });

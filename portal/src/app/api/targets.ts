@@ -16,6 +16,8 @@ export type Target = components['schemas']['Target'];
 export type SystemState = NonNullable<State['system']>[number];
 /** What a backend has that differs from its configuration: of each difference its value before, the intended one after. */
 export type Drift = components['schemas']['Drift'];
+/** Why a configured node is not sent as it is written. */
+export type Remark = components['schemas']['Remark'];
 
 /** All that a backend has configured. */
 export interface Found {
@@ -58,6 +60,11 @@ export class Targets {
 
   drift(name: string, signal?: AbortSignal): Promise<Drift> {
     return this.http.get(url('/api/v1/targets/{target}/drift', { target: name }), undefined, signal);
+  }
+
+  /** What an adapter does not send as it is written: at, above and below a place. */
+  accounting(name: string, path: string, signal?: AbortSignal): Promise<components['schemas']['Accounting']> {
+    return this.http.get(url('/api/v1/targets/{target}/accounting', { target: name }), { path }, signal);
   }
 
   /** What the backend has configured, and what of it the model does not know. */

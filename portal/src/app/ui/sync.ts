@@ -12,6 +12,8 @@ const WORDS: Record<SyncState, { tone: Tone; text: string }> = {
   unreachable: { tone: 'waiting', text: 'waiting for a connection' },
 };
 
+const PARTLY = { tone: 'waiting' as Tone, text: 'partly in effect' };
+
 /** Whether the configuration of a target is in effect. */
 @Component({
   selector: 'tt-sync',
@@ -20,5 +22,8 @@ const WORDS: Record<SyncState, { tone: Tone; text: string }> = {
 })
 export class Sync {
   readonly state = input.required<State | undefined>();
-  protected readonly word = computed(() => (this.state() ? WORDS[this.state()!.sync ?? 'none'] : undefined));
+  protected readonly word = computed(() => {
+    const state = this.state();
+    return state && (state.sync === 'in-sync' && state['partly-in-effect'] ? PARTLY : WORDS[state.sync ?? 'none']);
+  });
 }

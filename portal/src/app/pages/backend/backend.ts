@@ -17,6 +17,8 @@ import { latest } from '../../ui/latest';
 import { Pill, Tone } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
+import { remarksAbout } from '../../ui/accounting';
+import { RemarksCard } from '../../ui/remarks-card';
 import { renewal } from '../../ui/renewal';
 import { Sync } from '../../ui/sync';
 
@@ -47,7 +49,7 @@ const CONSEQUENCES: Record<string, string> = {
 /** How the backend of a target is, each system behind it, and what it has that differs from its configuration. */
 @Component({
   selector: 'tt-backend',
-  imports: [Ago, Crumbs, EditsTable, Empty, JsonPipe, Pill, ProblemNote, RouterLink, Sync],
+  imports: [Ago, Crumbs, EditsTable, Empty, JsonPipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
   templateUrl: './backend.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }
@@ -68,6 +70,7 @@ export class BackendPage {
 
   protected readonly present = resource({ params: () => this.target(), loader: ({ params, abortSignal }) => this.api.get(params, abortSignal) });
   protected readonly shown = latest(this.present, this.target);
+  protected readonly remarks = remarksAbout(this.target, signal([]));
   protected readonly drift = resource({ params: () => this.target(), loader: ({ params, abortSignal }) => this.api.drift(params, abortSignal) });
   protected readonly compared = latest(this.drift, this.target);
   protected readonly edits = computed<Edit[]>(() => (this.compared()?.edits ?? []).map(edit => ({ ...edit, target: this.target() })));

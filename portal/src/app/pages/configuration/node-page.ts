@@ -11,7 +11,7 @@ import { Basket } from '../../basket/basket';
 import { Field, layout, Part, valueAt } from '../../model/fields';
 import { brief, entryTitle, titleOf } from '../../model/names';
 import { nameOf } from '../../model/objects';
-import { child, descend, formatPath, isEntry, Path } from '../../model/path';
+import { child, contains, descend, formatPath, isEntry, parsePath, Path } from '../../model/path';
 import { isState, keysOf, Schema } from '../../model/schema';
 import { Attempt } from '../../ui/attempt';
 import { Crumbs } from '../../ui/crumbs';
@@ -20,6 +20,8 @@ import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
+import { remarksAbout } from '../../ui/accounting';
+import { RemarksCard } from '../../ui/remarks-card';
 import { TargetSync } from '../../ui/target-sync';
 import { PastNote, viewOfPage } from '../../ui/view';
 import { BeginCard } from './begin-card';
@@ -31,7 +33,7 @@ import { UsedBy } from './used-by';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [BeginCard, Crumbs, FlowSide, Icon, PartCard, PastNote, Pill, ProblemNote, RouterLink, SubListCard, TargetSync, UsedBy],
+  imports: [BeginCard, Crumbs, FlowSide, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })
@@ -64,7 +66,11 @@ export class NodePage {
   private readonly write = writeAccess(this.target, this.path);
   protected readonly mayEdit = computed(() => this.write() !== 'none' && !this.view.revision() && !isState(this.schema()) && this.layout().parts.length > 0);
   protected readonly mayDelete = computed(() => this.mayEdit() && this.write() === 'all');
-  protected readonly isChanged = computed(() => !this.view.revision() && this.path().length > 0 && this.basket.touches(this.target(), this.path()));
+  private readonly isInsideChange = computed(() => this.basket.changes().some(change => change.target === this.target() && contains(parsePath(change.path), this.path())));
+  protected readonly isChanged = computed(() => !this.view.revision() && this.path().length > 0 && (this.basket.touches(this.target(), this.path()) || this.isInsideChange()));
+  /** Whether the page shows what is committed now: neither the past nor the user's changes are in effect. */
+  protected readonly isPresent = computed(() => !this.view.revision() && !this.isChanged());
+  protected readonly remarks = remarksAbout(this.target, this.path);
   protected readonly editQuery = computed(() => ({ path: formatPath(this.path()) }));
   protected readonly copyQuery = computed(() => ({ path: formatPath(child(this.path().slice(0, -1), this.path().at(-1)?.name ?? '')), from: formatPath(this.path()) }));
   protected readonly historyQuery = computed(() => ({ target: this.target(), path: this.path().length ? formatPath(this.path()) : undefined }));

@@ -44,6 +44,7 @@ export class StartPage {
   protected readonly basket = inject(Basket);
 
   protected readonly stuck = resource({ loader: ({ abortSignal }) => this.targets.stuck(STUCK_MAX, abortSignal) });
+  private readonly partly = resource({ loader: ({ abortSignal }) => this.targets.page({ limit: 1, filter: 'state/partly-in-effect = true' }, abortSignal) });
   protected readonly all = resource({ loader: ({ abortSignal }) => this.targets.page({ limit: TARGETS_MAX }, abortSignal) });
   protected readonly shown = latest(this.all);
   private readonly changes = resource({ loader: async ({ abortSignal }) => (await this.transactions.list({ limit: CHANGES_MAX }, abortSignal)).transactions });
@@ -77,6 +78,7 @@ export class StartPage {
   protected readonly heading = computed(() => {
     const count = this.needy().count + (this.workflowsInNeed()?.length ?? 0) + (this.basket.count() ? 1 : 0);
     if (count) return count === 1 ? 'One thing needs you' : `${count} things need you`;
+    if (this.partly.hasValue() && this.partly.value().count) return 'Some values are not in effect';
     return this.shown()?.count ? 'Everything is in effect' : 'Welcome';
   });
   protected readonly unfinished = computed(() => (this.basket.count() === 1 ? 'Your change' : `Your ${this.basket.count()} changes`));
@@ -88,7 +90,7 @@ export class StartPage {
   constructor() {
     inject(Events).on(
       ({ name }) => name === 'target' || name === 'target-gone',
-      renewal(this.stuck, this.all),
+      renewal(this.stuck, this.partly, this.all),
     );
     inject(Events).on(
       ({ name }) => name === 'transaction',
@@ -118,6 +120,7 @@ export class StartPage {
   protected reload(): void {
     this.stuck.reload();
     this.all.reload();
+    this.partly.reload();
   }
 }
 

@@ -18,10 +18,13 @@ final class BackendState {
         fact(facts, "model", Plain.of(target.path("model")) + " " + Plain.of(target.path("version")));
         fact(facts, "revision", Plain.of(target.path("revision")));
         fact(facts, "connection", Plain.of(state.path("connection")));
-        fact(facts, "sync", Plain.of(state.path("sync")));
+        fact(facts, "sync", sync(state));
         fact(facts, "applied", Plain.of(state.path("applied-revision")));
         fact(facts, "reported", Plain.time(target.path("reported")));
         fact(facts, "reason", Plain.of(state.path("last-error")));
+        if (state.path("partly-in-effect").asBoolean()) {
+            fact(facts, "not in effect", "see 'accounting " + Plain.of(target.path("name")) + "'");
+        }
         int differences = state.path("drift").path("differences").asInt();
         fact(facts, "drift", differences == 0 ? "" : "differences: " + differences);
         state.path("module-difference").forEach(one -> fact(facts, "differs", Plain.of(one)));
@@ -36,6 +39,23 @@ final class BackendState {
             lines.addAll(systems(state.path("system")));
         }
         return lines;
+    }
+
+    static String sync(JsonNode state) {
+        return Plain.of(state.path("sync")) + (state.path("partly-in-effect").asBoolean() ? ", partly in effect" : "");
+    }
+
+    /** @param remarks as the API's accounting has them */
+    static List<String> remarks(List<JsonNode> remarks) {
+        var table = new Table(List.of("path", "status", "reason"));
+        for (JsonNode remark : remarks) {
+            String enforced = remark.has("enforced") ? " Enforced: " + Plain.of(remark.path("enforced")) + "." : "";
+            table.row(List.of(
+                    Plain.of(remark.path("path")),
+                    Plain.of(remark.path("status")),
+                    Plain.of(remark.path("reason")) + enforced));
+        }
+        return table.lines();
     }
 
     private static void fact(Table facts, String name, String value) {

@@ -87,6 +87,7 @@ public final class Main {
         commands.put("pick", () -> new PickCommand(terminal));
         commands.put("rollback", () -> new RollbackCommand(terminal));
         commands.put("import", () -> new ImportCommand(terminal));
+        commands.put("accounting", () -> new AccountingCommand(terminal));
         commands.put("drift", () -> new DriftCommand(terminal));
         commands.put("targets", () -> new TargetsCommand(terminal));
         commands.put("models", () -> ModelsCommand.of(terminal));

@@ -59,7 +59,7 @@ final class TargetsCommand implements Callable<Integer> {
                     Plain.of(target.path("model")),
                     Plain.of(target.path("version")),
                     Plain.of(state.path("connection")),
-                    Plain.of(state.path("sync")),
+                    BackendState.sync(state),
                     Plain.of(target.path("revision")),
                     Plain.of(state.path("applied-revision"))));
         }

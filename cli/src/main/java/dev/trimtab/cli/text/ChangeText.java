@@ -3,7 +3,7 @@ package dev.trimtab.cli.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What a change led to, or would lead to, as the API's document says it; for people. */
 public final class ChangeText {
@@ -38,7 +38,19 @@ public final class ChangeText {
     public static String backends(JsonNode transaction) {
         return transaction.has("undone-by")
                 ? "refused, undone by " + Plain.of(transaction.path("undone-by"))
-                : String.join(", ", new TreeSet<>(transaction.path("targets").findValuesAsText("status")));
+                : transaction
+                        .path("targets")
+                        .valueStream()
+                        .map(ChangeText::status)
+                        .filter(status -> !status.isEmpty())
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static String status(JsonNode target) {
+        String status = Plain.of(target.path("status"));
+        return status.equals("applied") && target.has("reason") ? "applied with exceptions" : status;
     }
 
     /** {@code acme: revision 3, applied}. */

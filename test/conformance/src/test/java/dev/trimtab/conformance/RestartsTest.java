@@ -18,6 +18,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -223,6 +224,158 @@ class RestartsTest {
         core.behave();
         change();
         settled();
+    }
+
+    @Test
+    void whatIsNotSentIsShownAtTransactionTargetAndObjectToThoseWhoMayReadIt() {
+        addTarget("planned", "keep");
+        JsonNode first =
+                applied("planned", "/", "{\"onf-site:site\":[" + site("draft", "") + "," + site("secret", "") + "]}");
+        assertThat(first.path("reason").asText()).contains("not all of it is in effect", "no endpoint of a core");
+        await().untilAsserted(() -> assertThat(read("/api/v1/targets/planned")
+                        .at("/state/partly-in-effect")
+                        .asBoolean())
+                .isTrue());
+        assertThat(read("/api/v1/targets/planned/accounting?path=/site%5Bsite-id=draft%5D/slice")
+                        .findValuesAsText("path"))
+                .containsExactly("/site[site-id=draft]");
+
+        JsonNode unrelated = applied("planned", "/traffic-class[traffic-class-id=spare]", "{\"qci\":7}");
+        assertThat(unrelated.has("reason")).isFalse();
+        assertThat(read("/api/v1/targets/planned/accounting?path=/traffic-class")
+                        .findValuesAsText("status"))
+                .containsExactly("not-needed");
+
+        put("system", "/system/roles/role[name=drafter]", """
+                {"permission":[{"name":"draft","action":["read"],"target":["planned"],"allow":["/site[site-id=draft]"]}]}""");
+        put(
+                "system",
+                "/system/bindings/binding[name=drafters]",
+                "{\"role\":\"drafter\",\"user\":[\"dora\"],\"all-targets\":[null]}");
+        assertThat(clients.rest(
+                                "POST",
+                                "/api/v1/users",
+                                "{\"name\":\"dora\",\"password\":\"a long enough password\"}",
+                                "")
+                        .status())
+                .isEqualTo(201);
+        assertThat(clients.getAs("dora", "a long enough password", "/api/v1/targets/planned/accounting")
+                        .body()
+                        .findValuesAsText("path"))
+                .containsExactly("/site[site-id=draft]");
+
+        assertThat(clients.rest("DELETE", "/api/v1/targets/planned/data/site/secret", "", "")
+                        .status())
+                .isLessThan(300);
+        assertThat(applied("planned", "/site[site-id=draft]", site("draft", core.coreEndpoint()))
+                        .has("reason"))
+                .isFalse();
+        await().untilAsserted(() -> assertThat(
+                        read("/api/v1/targets/planned").path("state").has("partly-in-effect"))
+                .isFalse());
+        remove("planned");
+    }
+
+    @Test
+    void aChangeForOneCoreIsAppliedWhileAnotherRefusesAnOlderOne() {
+        try (var other = SimulatedSdCore.start()) {
+            addTarget("pair", "keep");
+            applied(
+                    "pair",
+                    "/",
+                    "{\"onf-site:site\":[" + site("east", core.coreEndpoint()) + ","
+                            + site("west", other.coreEndpoint()) + "]}");
+            other.failNextWrites(1000, 400);
+            assertThatExceptionOfType(StatusRuntimeException.class)
+                    .isThrownBy(() -> clients.set("pair", "/site[site-id=west]/slice[slice-id=west]/sst", "\"2\""));
+            String refused = "/api/v1/transactions/" + newest().path("transaction");
+
+            applied("pair", "/site[site-id=east]/slice[slice-id=east]/sst", "\"3\"");
+            String arrived = "/api/v1/transactions/" + newest().path("transaction");
+            assertThat(core.object(Kind.NETWORK_SLICE, "east")
+                            .orElseThrow()
+                            .at("/slice-id/sst")
+                            .asText())
+                    .isEqualTo("3");
+
+            takeAway(Part.SERVER);
+            bringBack(Part.SERVER);
+            await().atMost(SETTLED)
+                    .untilAsserted(() -> assertThat(read("/api/v1/targets/pair")
+                                    .at("/state/sync")
+                                    .asText())
+                            .isEqualTo("refused"));
+            assertThatExceptionOfType(StatusRuntimeException.class)
+                    .isThrownBy(() -> clients.set("pair", "/site[site-id=west]/slice[slice-id=west]/sst", "\"4\""));
+            assertThat(read(refused).at("/targets/0/status").asText()).isEqualTo("refused");
+            assertThat(read(arrived).at("/targets/0/status").asText()).isEqualTo("applied");
+            remove("pair");
+        }
+    }
+
+    @Test
+    void removedTargetsAreReleasedAlthoughTheAdapterIsAwayAndTheServerRestarts() {
+        for (String name : List.of("kept", "again", "deleted")) {
+            addTarget(name, name.equals("deleted") ? "delete" : "keep");
+            applied(name, "/site[site-id=" + name + "]", site(name, core.coreEndpoint()));
+        }
+        takeAway(Part.ADAPTER);
+        List.of("kept", "again", "deleted").forEach(this::remove);
+        addTarget("again", "keep");
+        clients.close();
+        server.close();
+        bringBack(Part.SERVER);
+        bringBack(Part.ADAPTER);
+
+        await().atMost(SETTLED)
+                .until(() -> core.object(Kind.NETWORK_SLICE, "deleted").isEmpty()
+                        && !Files.exists(folder.resolve("adapter/targets/kept.accepted")));
+        applied("again", "/site[site-id=anew]", site("anew", core.coreEndpoint()));
+        assertThat(core.objects(Kind.NETWORK_SLICE)).containsKeys("kept", "again", "anew");
+
+        addTarget("heir", "keep");
+        applied("heir", "/site[site-id=kept]", site("kept", core.coreEndpoint()));
+        List.of("heir", "again").forEach(this::remove);
+    }
+
+    private void addTarget(String name, String onRemoval) {
+        put("system", "/system/targets/target[name=" + name + "]", """
+                {"model":"aether","version":"2.1.0",
+                 "connection":{"address":"127.0.0.1","port":%d,"tls":false,"exclusive":true,"on-removal":"%s"}}""".formatted(adapterPort, onRemoval));
+    }
+
+    private void remove(String target) {
+        assertThat(clients.rest("DELETE", "/api/v1/targets/" + target, "", "").status())
+                .isLessThan(300);
+    }
+
+    /** A site with one slice of the same name; without a core if the endpoint is empty. */
+    private static String site(String name, String endpoint) {
+        return """
+                {"site-id":"%1$s","imsi-definition":{"mcc":"208","mnc":"93","enterprise":1,"format":"CCCNNEEESSSSSSS"},%2$s
+                 "slice":[{"slice-id":"%1$s","sst":"1","sd":"010203","default-behavior":"ALLOW-ALL"}]}""".formatted(
+                        name,
+                        endpoint.isEmpty()
+                                ? ""
+                                : "\"connectivity-service\":{\"core-5g\":{\"endpoint\":\"" + endpoint + "\"}},");
+    }
+
+    /** Makes a change that has to be applied, and answers what the history says of it at its target. */
+    private JsonNode applied(String target, String path, String json) {
+        clients.set(target, path, json);
+        JsonNode result = newest().at("/targets/0");
+        assertThat(result.path("status").asText()).isEqualTo("applied");
+        return result;
+    }
+
+    private JsonNode newest() {
+        return read("/api/v1/transactions?limit=1").at("/transactions/0");
+    }
+
+    private JsonNode read(String url) {
+        Clients.Answer answer = clients.rest("GET", url, "", "");
+        assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+        return answer.body();
     }
 
     /** Asks for another bandwidth, and does not wait for SD-Core. */

@@ -56,6 +56,9 @@ class AccountingTest {
         JsonPointer leaf = JsonPointer.compile(pointer);
         String name = leaf.last().getMatchingProperty();
         String schema = pointer.replaceAll("/0|onf-[a-z-]+:", "");
+        enterprise
+                .withObject(SITE + "/device-group/0")
+                .set("traffic-class", enterprise.at("/onf-traffic-class:traffic-class/0/traffic-class-id"));
         List<WantedObject> before = Translations.translate(TRANSLATION, enterprise);
         ObjectNode parent = enterprise.withObject(leaf.head());
         parent.set(name, other(parent.path(name)));
@@ -73,8 +76,7 @@ class AccountingTest {
     /** What is said of an unused entry says nothing of the same leaf in the entries that are used. */
     private static boolean isAbout(Remark remark, String schema) {
         String path = remark.path().toString();
-        boolean isOfUnusedEntry =
-                remark.status() == Remark.Status.NOT_NEEDED && path.endsWith("]") && !path.contains("upf");
+        boolean isOfUnusedEntry = remark.status() == Remark.Status.NOT_NEEDED && path.endsWith("]");
         boolean isKey = schema.endsWith("-id");
         return (isKey || !isOfUnusedEntry) && (schema + "/").startsWith(path.replaceAll("\\[[^]]*]", "") + "/");
     }

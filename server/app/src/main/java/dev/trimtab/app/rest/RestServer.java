@@ -220,6 +220,7 @@ public final class RestServer implements AutoCloseable {
                         DELETE, session.conditional(entriesOfTargets::delete)));
         routes.get("/api/v1/targets/{target}/url", session.known(targets::url));
         routes.get("/api/v1/audit", session.known(new AuditResource(services.audit())::list));
+        routes.get("/api/v1/targets/{target}/accounting", session.known(new AccountingResource(services)::get));
         var drift = new DriftResource(services, changes, settings);
         routes.get("/api/v1/targets/{target}/drift", session.known(drift::get));
         routes.post("/api/v1/targets/{target}/drift/correct", session.administers(drift::correct));

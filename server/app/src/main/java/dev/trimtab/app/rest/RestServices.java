@@ -15,6 +15,7 @@ import dev.trimtab.core.pick.PickService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.DeviceConfiguration;
 import dev.trimtab.core.southbound.Drift;
+import dev.trimtab.core.southbound.Remark;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Models;
@@ -77,6 +78,11 @@ record RestServices(
         /** What it has that differs from its configuration; empty where that is not known. */
         Optional<Drift> drift(TargetId target);
 
+        /** What it says is not sent as it is written; empty unless it is an adapter that has answered. */
+        default Optional<List<Remark>> remarks(TargetId target) {
+            return Optional.empty();
+        }
+
         /** All that it has configured. */
         DeviceConfiguration read(TargetId target);
 
@@ -102,6 +108,11 @@ record RestServices(
                 @Override
                 public Optional<Drift> drift(TargetId target) {
                     return southbound.drift(target);
+                }
+
+                @Override
+                public Optional<List<Remark>> remarks(TargetId target) {
+                    return southbound.remarks(target);
                 }
 
                 @Override

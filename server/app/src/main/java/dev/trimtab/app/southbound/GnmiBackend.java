@@ -25,7 +25,9 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -42,6 +44,9 @@ final class GnmiBackend implements Backend {
     /** How gRPC's libraries say that a message is too large. The same code also means "busy", which passes. */
     private static final Pattern TOO_LARGE =
             Pattern.compile("(?i)larger than max|exceeds maximum size|too (large|big|long)");
+
+    private static final Metadata.Key<String> REFUSAL =
+            Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
 
     private final TargetId target;
     private final GnmiConnection connection;
@@ -184,8 +189,32 @@ final class GnmiBackend implements Backend {
 
     @Override
     public List<Reading> read(dev.trimtab.model.Path at) throws BackendRefusedException, BackendUnavailableException {
+        return read(at, GetRequest.DataType.CONFIG);
+    }
+
+    @Override
+    public List<Reading> readState(dev.trimtab.model.Path at)
+            throws BackendRefusedException, BackendUnavailableException {
+        return read(at, GetRequest.DataType.STATE);
+    }
+
+    @Override
+    public void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {
+        var change = new BackendChange(
+                term, deletes ? List.of(dev.trimtab.model.Path.ROOT) : List.of(), List.of(), List.of());
         try {
-            return Readings.of(get(at));
+            call(request(change, true).toBuilder()
+                    .addExtension(SetExtension.of(Release.getDefaultInstance()))
+                    .build());
+        } catch (StatusRuntimeException e) {
+            throw translated(e);
+        }
+    }
+
+    private List<Reading> read(dev.trimtab.model.Path at, GetRequest.DataType type)
+            throws BackendRefusedException, BackendUnavailableException {
+        try {
+            return Readings.of(get(at, type));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
                 return List.of();
@@ -194,7 +223,7 @@ final class GnmiBackend implements Backend {
         }
     }
 
-    private List<Notification> get(dev.trimtab.model.Path at) {
+    private List<Notification> get(dev.trimtab.model.Path at, GetRequest.DataType type) {
         Path prefix = Path.newBuilder().setTarget(target.value()).build();
         try {
             return gNMIGrpc.newBlockingStub(connection.channel())
@@ -202,7 +231,7 @@ final class GnmiBackend implements Backend {
                     .get(GetRequest.newBuilder()
                             .setPrefix(prefix)
                             .addPath(GnmiPaths.encode(at))
-                            .setType(GetRequest.DataType.CONFIG)
+                            .setType(type)
                             .setEncoding(Encoding.JSON_IETF)
                             .build())
                     .getNotificationList();
@@ -253,6 +282,10 @@ final class GnmiBackend implements Backend {
         connection.report(channel -> new Reports(target, path, follower).begin(channel));
     }
 
+    private static boolean isRepeated(@Nullable Metadata trailers) {
+        return trailers != null && SetExtension.REFUSAL_REPEATED.equals(trailers.get(REFUSAL));
+    }
+
     /** Throws what the status means to the reconciler: refused for good, or to be tried again. */
     private static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
         Status status = e.getStatus();
@@ -265,7 +298,7 @@ final class GnmiBackend implements Backend {
                     FAILED_PRECONDITION,
                     ABORTED,
                     OUT_OF_RANGE,
-                    UNIMPLEMENTED -> throw new BackendRefusedException(reason);
+                    UNIMPLEMENTED -> throw new BackendRefusedException(reason, isRepeated(e.getTrailers()));
             case UNAUTHENTICATED ->
                 new BackendUnavailableException("the backend does not accept the server's credentials: " + reason);
             case UNKNOWN -> {

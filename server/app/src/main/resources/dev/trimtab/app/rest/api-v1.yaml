@@ -527,6 +527,23 @@ paths:
       summary: Remove a target and its configuration
       parameters: *write-options
       responses: *write-existing
+  /api/v1/targets/{target}/accounting:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getAccounting
+      tags: [targets]
+      summary: List what an adapter does not send as it is configured, and why
+      parameters:
+        - name: path
+          in: query
+          description: Only the remarks about this node, about what is above it and about what is below it.
+          schema: {type: string}
+      responses:
+        <<: *read-one
+        '200':
+          description: The remarks about nodes that the caller may read. A configured leaf without a remark at or above it is sent.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Accounting'}}
   /api/v1/targets/{target}/drift:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:
@@ -1812,6 +1829,9 @@ components:
         last-contact: {type: string, format: date-time}
         term: {type: string}
         master-arbitration: {type: boolean, description: Whether the backend takes the term with each change.}
+        partly-in-effect:
+          type: boolean
+          description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.
         left-behind:
           type: array
           description: Paths of entries that were deleted here and are still on the device, because others have configured something in them.
@@ -1833,6 +1853,25 @@ components:
               since: {type: string, format: date-time}
               reason: {type: string, description: In the system's own words where it gave any.}
               address: {type: string}
+    Accounting:
+      type: object
+      required: [known, remarks]
+      properties:
+        known: {type: boolean, description: 'False for a target without an adapter, and until its adapter has answered.'}
+        remarks:
+          type: array
+          items: {$ref: '#/components/schemas/Remark'}
+    Remark:
+      type: object
+      required: [path, status, reason]
+      properties:
+        path: {type: string, description: 'The node, with everything below it. A list without keys stands for all its entries.'}
+        status:
+          type: string
+          enum: [refused, not-sent, differs, not-needed]
+          description: '`not-needed` is for labels and for what is disabled or unused. The others should have an effect and do not have it.'
+        reason: {type: string, description: A sentence for people.}
+        enforced: {type: string, description: 'What the system enforces instead, if the status is `differs`.'}
     Drift:
       type: object
       required: [known, edits]

@@ -98,7 +98,8 @@ final class WaitingTest {
                 Instant.now(),
                 "",
                 isSkipped ? Skipped.before(later.revision(), List.of()) : Skipped.NONE,
-                0)));
+                0,
+                false)));
 
         assertThat(end(id, State.Status.COMPLETED).data().path("outcome").asText())
                 .isEqualTo(isSkipped ? "superseded" : "applied");

@@ -45,6 +45,18 @@ public interface Backend extends AutoCloseable {
      */
     List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException;
 
+    /** As {@link #read}, of the state that an adapter reports. */
+    default List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
+        return List.of();
+    }
+
+    /**
+     * Tells an adapter that the target was removed. It does nothing if it has seen a greater term.
+     *
+     * @param deletes whether it deletes the target's objects first
+     */
+    default void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {}
+
     /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */
     record Module(String name, String version) {}
 

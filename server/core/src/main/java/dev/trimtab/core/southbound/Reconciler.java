@@ -61,6 +61,8 @@ final class Reconciler implements Runnable {
     private final long term;
     private final Runnable onApplied;
     private final Runnable compare;
+    private final AdapterSession adapter;
+    private final AdapterResults adapterResults;
 
     /** What the backend confirmed in the present session; null when that is not known. */
     private @Nullable TargetSnapshot applied;
@@ -99,6 +101,8 @@ final class Reconciler implements Runnable {
         this.term = term;
         this.onApplied = onApplied;
         this.compare = compare;
+        this.adapterResults = new AdapterResults(context);
+        this.adapter = new AdapterSession(context, backend, adapterResults);
     }
 
     /** What every reconciler of a server shares, and what it knows of its target. */
@@ -110,6 +114,8 @@ final class Reconciler implements Runnable {
             Targets targets,
             Results results,
             StateReport report,
+            Accounting accounting,
+            Releases releases,
             InstantSource clock) {}
 
     @Override
@@ -143,6 +149,7 @@ final class Reconciler implements Runnable {
             session = present;
             applied = null;
             doubt = corrects ? doubt : "the backend has not been compared since it was connected";
+            adapterResults.lostTrack();
             report.connected();
         }
         Instant now = clock.instant();
@@ -179,6 +186,7 @@ final class Reconciler implements Runnable {
         report.pending();
         Plan plan;
         try {
+            adapter.beforeSet();
             plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
             if (!plan.change().isEmpty() || keepsPartOfRefused()) {
                 if (!maySend(intended, plan.change())) {
@@ -188,6 +196,7 @@ final class Reconciler implements Runnable {
             } else if (applied == null && doubt.isEmpty()) {
                 doubt = "there was nothing to send, and the backend has not been compared yet";
             }
+            adapter.afterSet();
         } catch (BackendRefusedException e) {
             return refused(intended, waiting, e);
         } catch (BackendUnavailableException e) {
@@ -197,7 +206,7 @@ final class Reconciler implements Runnable {
             lateSets.repaired(now);
             doubt = UNANSWERED;
         }
-        confirmed(intended, plan);
+        confirmed(intended, waiting.steps(), plan);
         return 0;
     }
 
@@ -294,7 +303,7 @@ final class Reconciler implements Runnable {
         }
     }
 
-    private void confirmed(TargetSnapshot intended, Plan plan) throws InterruptedException {
+    private void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan) throws InterruptedException {
         boolean isNews = !plan.change().isEmpty()
                 || held.confirmed()
                         .filter(last -> last.revision().equals(intended.revision()))
@@ -314,8 +323,9 @@ final class Reconciler implements Runnable {
             doubt = "";
             compare.run();
         }
+        adapterResults.confirmed(intended, steps, backlog.carriedBy(intended.revision()));
         if (isNews) {
-            noteApplied(intended, plan.leftBehind());
+            noteApplied(intended, steps, plan.leftBehind());
             log.atInfo()
                     .addKeyValue("target", target)
                     .addKeyValue("transaction", intended.transaction())
@@ -360,6 +370,7 @@ final class Reconciler implements Runnable {
         pause = RETRY_FIRST;
         hasRefused = true;
         List<Backlog.Step> steps = waiting.steps();
+        adapter.refused(intended, steps, refusal);
         for (Backlog.Step step : steps.subList(Math.max(0, steps.size() - TargetResult.KEPT), steps.size())) {
             if (step.revision().compareTo(intended.revision()) < 0) {
                 noteRefused(step.transaction(), step.revision(), refusal);
@@ -379,6 +390,7 @@ final class Reconciler implements Runnable {
     private long unavailable(BackendUnavailableException reason) {
         applied = null; // whether it changed is not known
         hasFailed = true;
+        adapterResults.lostTrack();
         report.unreachable(reason(reason));
         log.atWarn()
                 .addKeyValue("target", target)
@@ -393,9 +405,10 @@ final class Reconciler implements Runnable {
         return String.valueOf(exception.getMessage());
     }
 
-    private void noteApplied(TargetSnapshot sent, List<Path> leftBehind) throws InterruptedException {
+    private void noteApplied(TargetSnapshot sent, List<Backlog.Step> steps, List<Path> leftBehind)
+            throws InterruptedException {
         String remark = leftBehind.isEmpty()
-                ? ""
+                ? adapterResults.exceptions(sent, steps)
                 : "still on the device, which has or may have configuration of others in it: "
                         + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
         Revision revision = sent.revision();
@@ -407,8 +420,10 @@ final class Reconciler implements Runnable {
 
     private void noteRefused(long transaction, Revision revision, BackendRefusedException refusal)
             throws InterruptedException {
-        note(new TargetResult(
-                target, transaction, revision, TargetResult.Status.REFUSED, clock.instant(), reason(refusal)));
+        if (!adapterResults.hasArrived(transaction)) {
+            note(new TargetResult(
+                    target, transaction, revision, TargetResult.Status.REFUSED, clock.instant(), reason(refusal)));
+        }
     }
 
     private void note(TargetResult result) throws InterruptedException {

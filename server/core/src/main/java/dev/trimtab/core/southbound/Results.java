@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +74,13 @@ final class Results implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** What has been recorded of one transaction at one target. */
+    Optional<TargetResult> noted(long index, TargetId target) {
+        return store.results(index).stream()
+                .filter(result -> result.target().equals(target))
+                .findFirst();
     }
 
     private void run() {

@@ -46,6 +46,7 @@ public final class Southbound implements AutoCloseable {
     private final Results results;
     private final StateReports reports;
     private final Holdings holdings;
+    private final Releases releases;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
     private final Map<TargetId, DriftWatch> watches = new ConcurrentHashMap<>();
@@ -57,7 +58,8 @@ public final class Southbound implements AutoCloseable {
     private long seen;
     private volatile boolean closed;
 
-    private record Running(TargetSettings settings, Backlog backlog, StateReport report, Thread thread) {
+    private record Running(
+            TargetSettings settings, Backlog backlog, StateReport report, Accounting accounting, Thread thread) {
         void end() {
             backlog.close();
             report.end();
@@ -77,6 +79,7 @@ public final class Southbound implements AutoCloseable {
         this.results = new Results(store);
         this.reports = new StateReports(targets, clock);
         this.holdings = new Holdings(store, targets);
+        this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
     }
 
     /** Begins to reconcile every target; called once, after the transaction service has started. */
@@ -86,6 +89,7 @@ public final class Southbound implements AutoCloseable {
         seen = targets.feed().last(); // before any reconciler reads a tree, so that none misses a change
         dispatcher.start();
         initialSync.begin(configured().filter(this::drives).toList());
+        releases.start();
         targets.onSettings(this::follow);
         configured().forEach(this::follow);
     }
@@ -149,6 +153,25 @@ public final class Southbound implements AutoCloseable {
         }
     }
 
+    /** What the target's adapter says is not sent as it is written; empty for a device, and until the adapter has answered. */
+    public Optional<List<Remark>> remarks(TargetId target) {
+        Running present;
+        synchronized (this) {
+            present = running.get(target);
+        }
+        return present == null ? Optional.empty() : present.accounting().all();
+    }
+
+    /** Has the targets of an adapter send again at once what it has refused. */
+    private synchronized void retryAt(ConnectionSettings adapter) {
+        for (Running present : running.values()) {
+            ConnectionSettings connection = present.settings().connection();
+            if (connection != null && AdapterRecord.address(connection).equals(AdapterRecord.address(adapter))) {
+                present.backlog().signal();
+            }
+        }
+    }
+
     /** Whether there is a connection to the target's backend. */
     public synchronized boolean reaches(TargetId target) {
         Running present = running.get(target);
@@ -178,6 +201,9 @@ public final class Southbound implements AutoCloseable {
     private synchronized void follow(TargetId target) {
         TargetSettings wanted = targets.settings(target).orElse(null);
         Running present = running.get(target);
+        if (wanted == null && !closed) {
+            releases.removed(target, present == null ? null : present.settings().connection());
+        }
         if (present != null && !present.settings().equals(wanted)) {
             present.report().withdraw();
             present.end();
@@ -200,19 +226,26 @@ public final class Southbound implements AutoCloseable {
     private Running launch(TargetSettings settings, ConnectionSettings connection, StateReport report) {
         TargetId target = settings.target();
         var backlog = new Backlog();
+        var accounting = new Accounting(report);
         Thread thread = Thread.ofVirtual()
                 .name("trimtab-reconcile-" + target)
-                .start(() -> drive(settings, connection, report, backlog));
-        return new Running(settings, backlog, report, thread);
+                .start(() -> drive(settings, connection, report, accounting, backlog));
+        return new Running(settings, backlog, report, accounting, thread);
     }
 
     /** Runs a reconciler until it is closed; one that fails begins again with the whole configuration. */
-    private void drive(TargetSettings settings, ConnectionSettings connection, StateReport report, Backlog backlog) {
+    private void drive(
+            TargetSettings settings,
+            ConnectionSettings connection,
+            StateReport report,
+            Accounting accounting,
+            Backlog backlog) {
         TargetId target = settings.target();
         var lateSets = new LateSets(clock, connection.requestTimeout());
         try {
             while (!backlog.isClosed()) {
                 try {
+                    releases.recordRemoval(target);
                     long term = mastership.next();
                     Held held = takeOver(target, backlog);
                     if (held == null) {
@@ -220,7 +253,16 @@ public final class Southbound implements AutoCloseable {
                     }
                     backlog.signal();
                     var context = new Reconciler.Context(
-                            settings, connection, held, lateSets, targets, results, report, clock);
+                            settings,
+                            connection,
+                            held,
+                            lateSets,
+                            targets,
+                            results,
+                            report,
+                            accounting,
+                            releases,
+                            clock);
                     Backend backend = connect(context, backlog);
                     var watch = new DriftWatch(context, backend, backlog, adoption);
                     watches.put(target, watch);
@@ -331,6 +373,7 @@ public final class Southbound implements AutoCloseable {
             Uninterruptibles.joinUninterruptibly(
                     present.thread(), Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
         }
+        releases.close();
         results.close();
         reports.close();
     }

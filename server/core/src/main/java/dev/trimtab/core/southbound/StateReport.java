@@ -75,6 +75,7 @@ final class StateReport {
         systems.forEach(system -> edits.add(new Edit.Delete(entry(system), "{}")));
         edits.add(new Edit.Delete(state.child("drift"), "{}"));
         edits.add(new Edit.Delete(state.child("left-behind"), "[]"));
+        edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         report(edits);
         end();
@@ -137,6 +138,12 @@ final class StateReport {
             return error("an earlier Set got no answer and may still arrive; what it touched will be sent again");
         }
         return unverified.isEmpty() ? new Edit.Delete(state.child("last-error"), "\"\"") : error(unverified);
+    }
+
+    /** Whether an adapter does not send something that is configured. */
+    void partlyInEffect(boolean isPartly) {
+        Path leaf = state.child("partly-in-effect");
+        put(isPartly ? new Edit.Put(leaf, "true", null) : new Edit.Delete(leaf, "true"));
     }
 
     /** Whether the backend gets the term with each change. */

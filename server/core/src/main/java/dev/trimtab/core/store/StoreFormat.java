@@ -31,6 +31,8 @@ public final class StoreFormat {
     private static final int SKIPS = 0x10;
     /** Added to the status of a result that is followed by the transaction that undid it. */
     private static final int UNDONE = 0x20;
+    /** Added to the status of a confirmation that answers for its transaction alone. */
+    private static final int ISOLATED = 0x40;
 
     private StoreFormat() {}
 
@@ -127,7 +129,10 @@ public final class StoreFormat {
             case SUPERSEDED -> 2;
         };
         boolean skips = !result.skipped().equals(Skipped.NONE);
-        out.writeByte(status | (skips ? SKIPS : 0) | (result.undoneBy() > 0 ? UNDONE : 0));
+        out.writeByte(status
+                | (skips ? SKIPS : 0)
+                | (result.undoneBy() > 0 ? UNDONE : 0)
+                | (result.isIsolated() ? ISOLATED : 0));
         Instant time = result.time();
         out.writeLong(time.getEpochSecond());
         out.writeInt(time.getNano());
@@ -147,8 +152,10 @@ public final class StoreFormat {
         var revision = new Revision(in.readLong());
         int status = in.readByte();
         Instant time = Instant.ofEpochSecond(in.readLong(), in.readInt());
-        var result = new TargetResult(target, index, revision, status(status & ~(SKIPS | UNDONE)), time, in.readUTF())
+        var result = new TargetResult(
+                        target, index, revision, status(status & ~(SKIPS | UNDONE | ISOLATED)), time, in.readUTF())
                 .undoneBy((status & UNDONE) == 0 ? 0 : in.readLong());
+        result = (status & ISOLATED) == 0 ? result : result.isolated();
         return (status & SKIPS) == 0 ? result : result.skipping(new Skipped(readRuns(in), readRuns(in)));
     }
 

@@ -26,10 +26,11 @@ final class TargetAnswers {
     private final Map<TargetId, TargetResult> applied = new HashMap<>();
     private final Map<TargetId, NavigableSet<Revision>> held = new HashMap<>();
 
-    private record Kind(TargetId target, TargetResult.Status status) {}
+    /** @param isPlain whether it is a confirmation that says no more than any later one does */
+    private record Kind(TargetId target, TargetResult.Status status, boolean isPlain) {}
 
     void record(TargetResult result) {
-        if (result.status() == TargetResult.Status.APPLIED) {
+        if (result.status() == TargetResult.Status.APPLIED && !result.isIsolated()) {
             advance(result); // first: the note replaces a refusal of the same transaction
             confirm(result);
         }
@@ -54,7 +55,7 @@ final class TargetAnswers {
 
     /** The revision after the newest one that was refused, and with it all that waited; 0 if none was. */
     private long refusedEnd(TargetId target) {
-        NavigableSet<Long> refused = answered.get(new Kind(target, TargetResult.Status.REFUSED));
+        NavigableSet<Long> refused = answered.get(new Kind(target, TargetResult.Status.REFUSED, false));
         if (refused == null || refused.isEmpty()) {
             return 0;
         }
@@ -92,7 +93,10 @@ final class TargetAnswers {
     }
 
     private NavigableSet<Long> like(TargetResult result) {
-        return answered.computeIfAbsent(new Kind(result.target(), result.status()), _ -> new TreeSet<>());
+        boolean isPlain = result.status() == TargetResult.Status.APPLIED
+                && result.message().isEmpty()
+                && !result.isIsolated();
+        return answered.computeIfAbsent(new Kind(result.target(), result.status(), isPlain), _ -> new TreeSet<>());
     }
 
     private void forget(long index, TargetId target) {

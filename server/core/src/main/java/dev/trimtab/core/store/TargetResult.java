@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the backend's reason for a refusal, or what is not in effect of a confirmed change; at most 1,000 characters
  * @param skipped of a confirmation: the earlier revisions that it does not answer for
  * @param undoneBy of a refusal: the transaction that has undone the refused one; 0 if none has
+ * @param isIsolated of a confirmation: it answers for this transaction alone, and the backend may lack earlier ones
  */
 public record TargetResult(
         TargetId target,
@@ -27,7 +28,8 @@ public record TargetResult(
         Instant time,
         String message,
         Skipped skipped,
-        long undoneBy) {
+        long undoneBy,
+        boolean isIsolated) {
     /** Kept of each target and each status. For the others the newest confirmation answers, with what it has {@link Skipped}. */
     public static final int KEPT = 64;
 
@@ -54,22 +56,27 @@ public record TargetResult(
 
     /** A result that skips nothing. */
     public TargetResult(TargetId target, long index, Revision revision, Status status, Instant time, String message) {
-        this(target, index, revision, status, time, message, Skipped.NONE, 0);
+        this(target, index, revision, status, time, message, Skipped.NONE, 0, false);
     }
 
     /** The same result with other revisions that it does not answer for. */
     public TargetResult skipping(Skipped revisions) {
-        return new TargetResult(target, index, revision, status, time, message, revisions, undoneBy);
+        return new TargetResult(target, index, revision, status, time, message, revisions, undoneBy, isIsolated);
     }
 
     /** The same result of a transaction that another one has undone. */
     public TargetResult undoneBy(long transaction) {
-        return new TargetResult(target, index, revision, status, time, message, skipped, transaction);
+        return new TargetResult(target, index, revision, status, time, message, skipped, transaction, isIsolated);
+    }
+
+    /** The same confirmation, for this transaction alone. */
+    public TargetResult isolated() {
+        return new TargetResult(target, index, revision, status, time, message, skipped, undoneBy, true);
     }
 
     /** The same result with another message. */
     public TargetResult saying(String other) {
-        return new TargetResult(target, index, revision, status, time, other, skipped, undoneBy);
+        return new TargetResult(target, index, revision, status, time, other, skipped, undoneBy, isIsolated);
     }
 
     /** Whether the backend said no to it, whatever it has taken since. */
@@ -101,6 +108,9 @@ public record TargetResult(
     /** A transaction whose target has come to the revision that {@code newest} confirms, or was past it before. */
     private static TargetResult overtaken(
             long index, Revision revision, TargetResult newest, @Nullable TargetResult noted) {
+        if (noted != null && noted.isIsolated()) {
+            return noted;
+        }
         Skipped skipped = newest.skipped();
         String refusal = "the backend took a later transaction, with what is left of this one; it had refused this one";
         String message = "";

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param addresses names or addresses, at least one; they are tried in turn
  * @param port 1 to 65535
  * @param exclusive whether all that the backend has configured is this target's, and may be replaced as a whole
+ * @param deletesOnRemoval whether an adapter deletes the target's objects at its systems when the target is removed
  */
 public record ConnectionSettings(
         List<String> addresses,
@@ -19,9 +20,23 @@ public record ConnectionSettings(
         Duration requestTimeout,
         boolean exclusive,
         Drift drift,
-        Messages messages) {
+        Messages messages,
+        boolean deletesOnRemoval) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
+    }
+
+    /** Settings with which an adapter leaves the objects of a removed target where they are. */
+    public ConnectionSettings(
+            List<String> addresses,
+            int port,
+            Security security,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            boolean exclusive,
+            Drift drift,
+            Messages messages) {
+        this(addresses, port, security, connectTimeout, requestTimeout, exclusive, drift, messages, false);
     }
 
     /**

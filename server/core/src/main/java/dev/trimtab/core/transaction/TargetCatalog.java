@@ -109,7 +109,8 @@ final class TargetCatalog {
                 new Drift(
                         Drift.Policy.valueOf(leaf(leaves, "/connection/drift").toUpperCase(Locale.ROOT)),
                         Duration.ofSeconds(Long.parseLong(leaf(leaves, "/connection/drift-interval")))),
-                messages(leaves));
+                messages(leaves),
+                leaf(leaves, "/connection/on-removal").equals("delete"));
     }
 
     private static ConnectionSettings.Messages messages(Map<Path, List<String>> leaves) {

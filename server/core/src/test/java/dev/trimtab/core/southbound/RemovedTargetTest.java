@@ -45,6 +45,14 @@ class RemovedTargetTest {
                     });
             var held = new Held(SHOP, ConfigStore.inMemory(), List.of());
             held.handOver(); // this comes first
+            var report =
+                    new StateReport(SHOP, new StateReports(server.targets(), Clock.systemUTC()), Clock.systemUTC());
+            var releases = new Releases(
+                    server.store(),
+                    server.targets(),
+                    (_, _, _) -> backend,
+                    new Mastership(server.store(), "server-1"),
+                    _ -> {});
             var context = new Reconciler.Context(
                     settings,
                     Objects.requireNonNull(settings.connection()),
@@ -52,7 +60,9 @@ class RemovedTargetTest {
                     new LateSets(Clock.systemUTC(), Duration.ZERO),
                     server.targets(),
                     new Results(server.store()),
-                    new StateReport(SHOP, new StateReports(server.targets(), Clock.systemUTC()), Clock.systemUTC()),
+                    report,
+                    new Accounting(report),
+                    releases,
                     Clock.systemUTC());
             backlog.signal();
 

@@ -120,7 +120,9 @@ final class Translator {
                     .filter(node -> !path.contains(node))
                     .forEach(skipped::add);
         });
-        found.addAll(new LeafAudit(omissions, (_, path) -> visits.get(path), skipped).of(root));
+        if (ofWhole.stream().noneMatch(remark -> remark.status() == Remark.Status.REFUSED)) { // as for a part
+            found.addAll(new LeafAudit(omissions, (_, path) -> visits.get(path), skipped).of(root));
+        }
         return found;
     }
 
