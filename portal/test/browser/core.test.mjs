@@ -64,10 +64,11 @@ describe('an enterprise with a mobile core', () => {
 
   it('shows what no core gets, and calls nothing uncommitted in effect', async () => {
     const slice = '/site[site-id=berlin]/slice[slice-id=video]';
-    const data = '/api/v1/targets/factory/data';
-    await portal.request('PATCH', `${data}/site/berlin/slice/video/xapp`, { 'rrm-min': 20 });
     const { transaction } = await portal.request('POST', '/api/v1/transactions', {
-      operations: [{ operation: 'update', target: 'factory', path: '/site[site-id=oslo]', value: { 'site-id': 'oslo' } }],
+      operations: [
+        { operation: 'update', target: 'factory', path: `${slice}/xapp/rrm-min`, value: 20 },
+        { operation: 'update', target: 'factory', path: '/site[site-id=oslo]', value: { 'site-id': 'oslo' } },
+      ],
     });
     const page = await portal.signedIn(`history/${transaction}`);
     await page.getByText('applied, with exceptions').first().waitFor();

@@ -264,7 +264,7 @@ class RestartsTest {
                         .findValuesAsText("path"))
                 .containsExactly("/site[site-id=draft]");
 
-        assertThat(clients.rest("DELETE", "/api/v1/targets/planned/data/site/secret", "", "")
+        assertThat(clients.rest("DELETE", "/aether/v2.1.x/planned/site/secret", "", "")
                         .status())
                 .isLessThan(300);
         assertThat(applied("planned", "/site[site-id=draft]", site("draft", core.coreEndpoint()))

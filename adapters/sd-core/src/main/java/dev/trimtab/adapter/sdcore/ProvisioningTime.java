@@ -41,7 +41,7 @@ final class ProvisioningTime {
     /** @param isKnown whether the core is believed to hold the object already */
     Duration ofWrite(WantedObject object, boolean isKnown) throws BackendException {
         ObjectKey key = object.key();
-        if (!key.kind().isReadable()) {
+        if (!key.kind().isReadable() || perSubscriber.isZero()) {
             return Duration.ZERO;
         }
         long before = isKnown ? subscribers(key) : 0;
@@ -49,7 +49,7 @@ final class ProvisioningTime {
     }
 
     Duration ofDelete(ObjectKey key) throws BackendException {
-        return perSubscriber.multipliedBy(subscribers(key));
+        return perSubscriber.isZero() ? Duration.ZERO : perSubscriber.multipliedBy(subscribers(key));
     }
 
     void noteHeld(ObjectKey key, JsonNode body) {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.sdcore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.Combination;
@@ -28,8 +29,13 @@ final class SliceMeters {
         Map<URI, List<WantedObject>> userPlanes = all.objects(Kinds.USER_PLANE_SLICE);
         Set<Path> besideUnmetered = besideUnmetered(all, userPlanes);
         userPlanes.forEach((userPlane, slices) -> {
-            boolean hasOtherTargets =
-                    !all.ofOtherTargets(Kinds.USER_PLANE_SLICE, userPlane).isEmpty();
+            List<JsonNode> ofOthers = all.ofOtherTargets(Kinds.USER_PLANE_SLICE, userPlane);
+            Set<String> names = slices.stream().map(slice -> slice.key().name()).collect(Collectors.toSet());
+            // A slice of the same name is refused anyway, with the target that has it.
+            boolean hasOtherTargets = !ofOthers.isEmpty()
+                    && ofOthers.stream()
+                            .noneMatch(other ->
+                                    names.contains(other.path("sliceName").asText()));
             if (hasOtherTargets
                     && slices.stream()
                             .allMatch(slice -> all.accepted(slice.key()).isEmpty())) {
