@@ -25,10 +25,17 @@ const SHOWN_MAX = 50;
         <h2>Not in effect</h2>
         @for (group of reasons(); track group.reason) {
           <div>
-            <p><tt-pill [tone]="group.word.tone">{{ group.word.text }}</tt-pill> {{ group.reason }}</p>
+            <p>
+              <tt-pill [tone]="group.word.tone">{{ group.word.text }}</tt-pill> {{ group.reason }}
+            </p>
             <ul>
               @for (node of group.nodes; track $index) {
-                <li><a [routerLink]="['/targets', target()]" [queryParams]="{ path: node.object }">{{ node.name }}</a>@if (node.enforced) {: {{ node.enforced }}}</li>
+                <li>
+                  <a [routerLink]="['/targets', target()]" [queryParams]="{ path: node.object }">{{ node.name }}</a>
+                  @if (node.enforced) {
+                    : {{ node.enforced }}
+                  }
+                </li>
               }
               @if (group.more > 0) {
                 <li class="soft">and {{ group.more }} more</li>
@@ -40,8 +47,16 @@ const SHOWN_MAX = 50;
     }
   `,
   styles: `
-    section { display: grid; gap: 10px; margin: 16px 0; overflow-wrap: anywhere; }
-    ul { margin: 4px 0 0; padding-left: 20px; }
+    section {
+      display: grid;
+      gap: 10px;
+      margin: 16px 0;
+      overflow-wrap: anywhere;
+    }
+    ul {
+      margin: 4px 0 0;
+      padding-left: 20px;
+    }
   `,
 })
 export class RemarksCard {
@@ -50,16 +65,25 @@ export class RemarksCard {
   readonly remarks = input.required<Remark[] | undefined>();
 
   protected readonly reasons = computed(() => {
-    const shown = (this.remarks() ?? []).filter(remark => remark.status !== 'not-needed' || (this.path().length > 0 && covers(remark, this.path())));
+    const shown = (this.remarks() ?? []).filter(
+      remark => remark.status !== 'not-needed' || (this.path().length > 0 && covers(remark, this.path())),
+    );
     return [...Map.groupBy(shown, remark => remark.reason)].map(([reason, all]) => {
       const below = all.filter(remark => !covers(remark, this.path()));
-      return { reason, word: REMARK_WORDS[all[0].status], nodes: below.slice(0, SHOWN_MAX).map(remark => this.node(remark)), more: below.length - SHOWN_MAX };
+      return {
+        reason,
+        word: REMARK_WORDS[all[0].status],
+        nodes: below.slice(0, SHOWN_MAX).map(remark => this.node(remark)),
+        more: below.length - SHOWN_MAX,
+      };
     });
   });
 
   private node({ path, enforced }: Remark): { name: string; object: string; enforced?: string } {
     const steps = parsePath(path);
-    const names = steps.slice(this.path().length).map(step => (isEntry([step]) ? `${label(step.name)} ${Object.values(step.keys).join(' ')}` : label(step.name)));
+    const names = steps
+      .slice(this.path().length)
+      .map(step => (isEntry([step]) ? `${label(step.name)} ${Object.values(step.keys).join(' ')}` : label(step.name)));
     return { name: names.join(' › '), object: formatPath(objectAround(steps)), enforced };
   }
 }

@@ -54,6 +54,8 @@ final class DriftWatch implements Runnable {
     private boolean ended;
     /** Whether what is applied next comes from here. */
     private boolean acted;
+    /** Whether somebody has asked for a correction that is not confirmed yet. */
+    private boolean isCorrecting;
 
     DriftWatch(Reconciler.Context context, Backend backend, Backlog backlog, Adoption adoption) {
         this.context = context;
@@ -91,10 +93,11 @@ final class DriftWatch implements Runnable {
      * backend that keeps to its own value would be asked without end.
      */
     synchronized void applied() {
-        if (!acted && context.report().differs()) {
+        if (isCorrecting || (!acted && context.report().differs())) {
             look();
         }
         acted = false;
+        isCorrecting = false;
     }
 
     private synchronized void act() {
@@ -107,7 +110,8 @@ final class DriftWatch implements Runnable {
     }
 
     /** Gives the backend the configuration again, whatever it has. */
-    void correct() {
+    synchronized void correct() {
+        isCorrecting = true;
         backlog.forget();
         look();
     }
