@@ -321,6 +321,23 @@ class CommandsTest {
     }
 
     @Test
+    void accountingListsWhatIsNotInEffectAndOnRequestWhatIsNotNeeded() {
+        String remarks = """
+            {"known": true, "remarks": [{"path": "/mbr", "status": "differs", "reason": "One meter.", "enforced": "no limit"},
+             {"path": "/description", "status": "not-needed", "reason": "A label."}]}\
+            """;
+        server.answer("GET /api/v1/targets/acme/accounting", 200, remarks)
+                .answer("GET /api/v1/targets/leaf/accounting", 200, "{\"known\": false, \"remarks\": []}");
+
+        assertThat(place.run("accounting", "acme").out()).isEqualTo("""
+            PATH  STATUS   REASON
+            /mbr  differs  One meter. Enforced: no limit.
+            """);
+        assertThat(place.run("accounting", "acme", "--all").out()).contains("A label.");
+        assertThat(place.run("accounting", "leaf").code()).isEqualTo(3);
+    }
+
+    @Test
     void oneTargetIsShownWithTheSystemsBehindItsAdapter() {
         server.answer("GET /api/v1/targets/acme", 200, """
             {"name": "acme", "model": "aether", "version": "2.1.0", "revision": 12, "state": {"connection": "connected",

@@ -6,6 +6,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,7 +81,9 @@ final class Accounting {
         } catch (IOException | IllegalArgumentException e) {
             throw new BackendRefusedException("its accounting cannot be read: " + e.getMessage());
         }
-        return List.copyOf(remarks);
+        return remarks.stream()
+                .sorted(Comparator.comparing(remark -> remark.path().toString()))
+                .toList();
     }
 
     /** An adapter may answer with the list, or with each entry. */
