@@ -152,6 +152,7 @@
         <filtering>false</filtering>
         <excludes>
           <exclude>dev/trimtab/app/raft/opens.txt</exclude>
+          <exclude>dev/trimtab/app/version/versions.properties</exclude>
         </excludes>
       </resource>
       <resource>
@@ -160,6 +161,7 @@
         <filtering>true</filtering>
         <includes>
           <include>dev/trimtab/app/raft/opens.txt</include>
+          <include>dev/trimtab/app/version/versions.properties</include>
         </includes>
       </resource>
     </resources>

@@ -25,7 +25,7 @@ describe() {
     # The help lists commands at the start of a line, with commas between them.
     for command in $("$launcher" --help | sed -n -E 's/^  ([a-z][a-z-]*(, [a-z][a-z-]*)*).*/\1/p' | tr -d , | tr ' ' '\n' | sort -u); do
         case $command in
-            build | test | bench) ;; # for those who work on the checkout
+            build | package | install | test | bench) ;; # for those who work on the checkout
             *) describe "$command" ;;
         esac
     done

@@ -2,20 +2,29 @@ package dev.trimtab.cli;
 
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.local.LocalCommands;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Puts the commands together and runs the one that was asked for. */
+/** The entry point: puts all commands together and runs the one that was asked for. */
 @Command(
         name = Main.NAME,
-        description = "Uses a Trimtab server through its REST API.",
-        synopsisSubcommandLabel = "COMMAND")
-public final class Main {
+        description = "Trimtab, a model-driven runtime-control server.",
+        synopsisSubcommandLabel = "COMMAND",
+        commandListHeading = "",
+        footer = {"", "Each command has --help. The clients of a server have -o json for programs."})
+public final class Main implements Callable<Integer> {
     static final String NAME = "trimtab";
     /** What the JVM makes of the bytes of an argument that it cannot decode. */
     private static final char UNDECODABLE = '\uFFFD';
@@ -28,7 +37,25 @@ public final class Main {
     @SuppressWarnings("UnusedVariable") // picocli sets it and acts on it
     private boolean help;
 
+    @Option(names = "--version", description = "shows the versions of the server, its data format, models and adapters")
+    private boolean version;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
     private Main() {}
+
+    /** Runs when no command is named. */
+    @Override
+    public Integer call() throws Exception {
+        if (version) {
+            LocalCommands.printVersions();
+        } else {
+            CommandLine all = Objects.requireNonNull(spec).commandLine();
+            all.usage(all.getOut());
+        }
+        return ExitCode.OK;
+    }
 
     public static void main(String[] arguments) {
         System.exit(run(Terminal.system(), arguments));
@@ -51,7 +78,9 @@ public final class Main {
 
     /** Of a command line that begins with a command, only that one is built: building all takes longer than most commands do. */
     private static CommandLine commandLine(Terminal terminal, String... words) {
-        Map<String, Supplier<Object>> commands = commands(terminal);
+        Map<String, Supplier<Object>> local = LocalCommands.all();
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>(local);
+        commands.putAll(clientCommands(terminal));
         var all = new CommandLine(new Main());
         Supplier<Object> asked = words.length == 0 ? null : commands.get(words[0]);
         if (asked == null) {
@@ -59,7 +88,12 @@ public final class Main {
         } else {
             all.addSubcommand(asked.get());
         }
-        explainExitCodes(all);
+        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList(local.keySet()));
+        all.getSubcommands().forEach((name, command) -> {
+            if (!local.containsKey(name)) {
+                explainExitCodes(command);
+            }
+        });
         var failures = new Failures();
         return all.registerConverter(ConfigPath.class, text -> path(text, terminal))
                 .setExpandAtFiles(false)
@@ -70,8 +104,8 @@ public final class Main {
                 .setParameterExceptionHandler(failures);
     }
 
-    /** Each command by its name, in the order of the help. */
-    private static Map<String, Supplier<Object>> commands(Terminal terminal) {
+    /** Each client command by its name, in the order of the help. */
+    private static Map<String, Supplier<Object>> clientCommands(Terminal terminal) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put(LoginCommand.NAME, () -> new LoginCommand(terminal));
         commands.put("get", () -> new GetCommand(terminal));

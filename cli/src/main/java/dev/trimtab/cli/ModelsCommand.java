@@ -1,5 +1,6 @@
 package dev.trimtab.cli;
 
+import dev.trimtab.cli.local.LocalCommands;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -7,7 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code models}, and what is done with one. */
-@Command(name = "models", description = "Lists the models that the server has loaded; adds, shows and removes one.")
+@Command(
+        name = "models",
+        description = "Lists the models that the server has loaded; adds, shows, removes and compares models.")
 final class ModelsCommand implements Callable<Integer> {
     @Mixin
     private final ModelsListCommand list;
@@ -21,7 +24,8 @@ final class ModelsCommand implements Callable<Integer> {
                 .addSubcommand(new ModelsListCommand(terminal))
                 .addSubcommand(new ModelsShowCommand(terminal))
                 .addSubcommand(new ModelsAddCommand(terminal))
-                .addSubcommand(new ModelsRemoveCommand(terminal));
+                .addSubcommand(new ModelsRemoveCommand(terminal))
+                .addSubcommand(LocalCommands.compareModels());
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.Map;
  */
 public record HostSettings(Path jar, String address, int port, Path certificate, Path key, Path authorities) {
     static final String USAGE =
-            "Usage: plugin-host --jar FILE --port PORT --certificate FILE --key FILE --authorities FILE"
+            "Usage: trimtab plugin-host --jar FILE --port PORT --certificate FILE --key FILE --authorities FILE"
                     + " [--address ADDRESS]; without an address it listens at 127.0.0.1";
 
     public HostSettings {

@@ -63,6 +63,10 @@ public final class PluginHost implements AutoCloseable {
 
     /** Arguments: see {@link HostSettings#USAGE}. */
     public static void main(String[] arguments) {
+        if (List.of(arguments).contains("--help")) {
+            System.out.println(HostSettings.USAGE);
+            return;
+        }
         HostSettings settings;
         try {
             settings = HostSettings.parse(List.of(arguments));

@@ -2,37 +2,52 @@ package dev.trimtab.app;
 
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
+import dev.trimtab.app.version.Versions;
 import dev.trimtab.core.store.Breakdown;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** {@code trimtab up}: starts a server and lets it run until SIGTERM or Ctrl-C. */
+/** The server's program: {@code trimtab up}, {@code restore}, {@code reset-password} and {@code --version} come here. */
 public final class Main {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
+    private static final String ARGUMENTS = "[restore FILE | reset-password [USER] | --version] [--config FILE]";
 
     private Main() {}
 
-    /** Arguments: {@code --config FILE}, or none for the embedded defaults. */
+    /** Without a command it starts a server, which runs until SIGTERM or Ctrl-C. */
     public static void main(String[] args) {
         List<String> arguments = List.of(args);
-        // It opens the store, which needs what the jar's manifest opens, and that counts for the main class only.
-        if (!arguments.isEmpty() && arguments.getFirst().equals("reset-password")) {
-            System.exit(ResetPassword.run(arguments.subList(1, arguments.size())));
+        int option = arguments.size() - 2;
+        Optional<Path> file = option >= 0 && arguments.get(option).equals("--config")
+                ? Optional.of(Path.of(arguments.getLast()))
+                : Optional.empty();
+        List<String> words = file.isPresent() ? arguments.subList(0, option) : arguments;
+        Supplier<ServerConfig> config = () ->
+                ServerConfig.read(file, System.getenv(), warning -> System.err.println("trimtab: warning: " + warning));
+        String command = words.isEmpty() ? "" : words.getFirst();
+        if (words.isEmpty()) {
+            up(config);
+        } else if (words.contains("--help")) {
+            System.out.println("Usage: java -jar trimtab-server.jar " + ARGUMENTS);
+        } else if (words.equals(List.of("--version"))) {
+            System.out.println(Versions.with(ModelLoader.builtIn()).text());
+        } else if (command.equals("restore") && words.size() == 2) {
+            System.exit(Restore.run(Path.of(words.getLast()), config));
+        } else if (command.equals("reset-password")
+                && words.size() <= 2
+                && !words.getLast().startsWith("-")) {
+            System.exit(ResetPassword.run(words.size() == 2 ? words.getLast() : "admin", config));
+        } else {
+            end(USAGE, "the server takes " + ARGUMENTS + ", not: " + String.join(" ", arguments));
         }
-        if (arguments.contains("--help")) {
-            System.out.println(
-                    "Usage: trimtab up [--config FILE]\nStarts a server; without a file, on embedded defaults.");
-            return;
-        }
-        if (!arguments.isEmpty()
-                && !(arguments.size() == 2 && arguments.getFirst().equals("--config"))) {
-            end(USAGE, "trimtab up takes --config FILE and nothing else, not: " + String.join(" ", arguments));
-        }
+    }
+
+    private static void up(Supplier<ServerConfig> config) {
         try {
-            ServerConfig config =
-                    arguments.isEmpty() ? ServerConfig.defaults() : ServerConfig.read(Path.of(arguments.getLast()));
-            run(config);
+            run(config.get());
         } catch (StartException e) {
             end(FAILED, String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) { // threads that have begun would keep the process alive

@@ -7,12 +7,16 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.pluginhost.InProcessPlugins;
 import dev.trimtab.pluginhost.PluginClient;
 import dev.trimtab.pluginhost.PluginDescription;
 import dev.trimtab.pluginhost.PluginException;
 import io.grpc.Channel;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
@@ -48,6 +52,14 @@ final class ModelLoader implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The models that are part of the program, without loading their YANG. */
+    static List<ModelId> builtIn() {
+        List<ModelId> ids = new ArrayList<>(List.of(SystemModel.ID));
+        ServiceLoader.load(ModelPlugin.class)
+                .forEach(plugin -> ids.add(plugin.describe().id()));
+        return ids;
     }
 
     /** Shows each plugin of the program and what it says of itself. */

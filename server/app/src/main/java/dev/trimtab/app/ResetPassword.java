@@ -11,38 +11,20 @@ import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.authz.Principal;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** {@code trimtab reset-password}: a new password for an administrator, on the data folder of a server that does not run. */
 final class ResetPassword {
     private static final Duration START_MAX = Duration.ofSeconds(60);
-    private static final String USAGE = """
-            Usage: trimtab reset-password [USER] [--config FILE]
-            Gives an administrator a new password when nobody knows one any more. Stop the server first. Without USER it is admin.
-            The user is made an administrator and enabled, or added. The settings file says where the data is, as for 'trimtab up'.""";
 
     private ResetPassword() {}
 
     /** Gives the exit code. */
-    static int run(List<String> arguments) {
-        if (arguments.contains("--help")) {
-            System.out.println(USAGE);
-            return 0;
-        }
-        int option = arguments.indexOf("--config");
-        boolean hasSettings = option >= 0 && option == arguments.size() - 2;
-        List<String> users = hasSettings ? arguments.subList(0, option) : arguments;
-        if (users.size() > 1 || users.stream().anyMatch(user -> user.startsWith("-"))) {
-            System.err.println(USAGE);
-            return 2;
-        }
+    static int run(String user, Supplier<ServerConfig> settings) {
         try {
-            ServerConfig config =
-                    hasSettings ? ServerConfig.read(Path.of(arguments.getLast())) : ServerConfig.defaults();
-            String user = users.isEmpty() ? "admin" : users.getFirst();
+            ServerConfig config = settings.get();
             System.out.println("trimtab: user " + user + " has the password " + replace(config, user)
                     + " ; it is shown this once, and kept as a hash only");
             return 0;

@@ -79,8 +79,17 @@ record Program(List<String> command, Map<String, String> environment) {
                         "-Xmx512m"),
                 Map.of());
         // The JVM does not notice that a cache is older than its jar: it would run the old classes.
-        if (cache.toFile().lastModified() > jar.toFile().lastModified()) {
+        Path cli = HOME.resolve("cli/target/trimtab-cli.jar");
+        if (cache.toFile().lastModified()
+                > Math.max(jar.toFile().lastModified(), cli.toFile().lastModified())) {
             java = java.with("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off");
+            if (!jar.equals(cli)) { // the server's cache fits only the options and the class path of ./trimtab up
+                return java.with(
+                        "@" + HOME.resolve("distribution/server.options"),
+                        "-cp",
+                        jar + ":" + cli,
+                        "dev.trimtab.app.Main");
+            }
         }
         return java.with("-jar", jar.toString());
     }

@@ -1,6 +1,7 @@
 package dev.trimtab.app.raft;
 
 import dev.trimtab.app.start.StartException;
+import dev.trimtab.app.version.Versions;
 import dev.trimtab.core.backup.BackupFile;
 import dev.trimtab.core.encryption.DataKey;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DataFolder implements AutoCloseable {
     /** What this version writes. */
-    private static final String FORMAT = "trimtab-store 3";
+    private static final String FORMAT = "trimtab-store " + Versions.DATA_FORMAT;
     /** Read as it is. Opening it changes the mark, so that its own release does not misread what is added. */
     private static final String FORMAT_2 = "trimtab-store 2";
 

@@ -219,6 +219,7 @@ public final class RestServer implements AutoCloseable {
                         PATCH, session.conditional(entriesOfTargets::patch),
                         DELETE, session.conditional(entriesOfTargets::delete)));
         routes.get("/api/v1/targets/{target}/url", session.known(targets::url));
+        routes.get("/api/v1/version", session.known(new VersionResource(services.models())::get));
         routes.get("/api/v1/audit", session.known(new AuditResource(services.audit())::list));
         routes.get("/api/v1/targets/{target}/accounting", session.known(new AccountingResource(services)::get));
         var drift = new DriftResource(services, changes, settings);

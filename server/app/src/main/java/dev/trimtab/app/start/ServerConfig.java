@@ -20,8 +20,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -122,12 +125,38 @@ public record ServerConfig(
     }
 
     /**
-     * Reads a settings file.
+     * Reads the settings of a file and of the {@code TRIMTAB_*} variables, which override the file's.
      *
-     * @throws StartException in one sentence, when it cannot be read or holds a wrong or unknown setting
+     * @throws StartException in one sentence, for a file that cannot be read, an unknown setting in it, or a wrong value
      */
-    public static ServerConfig read(Path file) {
-        return parse(SettingsFile.read(file, warning -> System.err.println("trimtab: warning: " + warning)));
+    public static ServerConfig read(Optional<Path> file, Map<String, String> environment, Consumer<String> warn) {
+        Map<String, String> values = new TreeMap<>();
+        file.ifPresent(path -> values.putAll(SettingsFile.read(path, warn)));
+        Map<String, String> variables = SettingsVariables.read(environment, keys(), warn);
+        variables.forEach((key, value) -> {
+            @Nullable String ofFile = values.put(key, value);
+            if (ofFile != null && !ofFile.equals(value)) {
+                warn.accept("variable " + SettingsVariables.name(key) + " overrides setting " + key + " of "
+                        + file.orElseThrow());
+            }
+        });
+        try {
+            return parse(values);
+        } catch (StartException e) {
+            String message = String.valueOf(e.getMessage());
+            String origins = variables.keySet().stream()
+                    .filter(key -> message.contains("setting " + key + " "))
+                    .map(key -> " (" + key + " comes from " + SettingsVariables.name(key) + ")")
+                    .collect(Collectors.joining());
+            throw new StartException(message + origins, e);
+        }
+    }
+
+    /** The keys of all settings. */
+    private static Set<String> keys() {
+        var settings = new Settings(Map.of());
+        var _ = parse(settings);
+        return settings.known;
     }
 
     /**
@@ -136,7 +165,10 @@ public record ServerConfig(
      * @throws StartException in one sentence, for a wrong or unknown setting
      */
     public static ServerConfig parse(Map<String, String> values) {
-        var settings = new Settings(values);
+        return parse(new Settings(values));
+    }
+
+    private static ServerConfig parse(Settings settings) {
         Optional<Tls> tls = settings.tls();
         var config = new ServerConfig(
                 Path.of(settings.text("data", "data")),

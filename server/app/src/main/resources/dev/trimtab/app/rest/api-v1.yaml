@@ -1605,6 +1605,32 @@ paths:
       <<: *health
       operationId: getLive
       summary: Ask whether the process lives
+  /api/v1/version:
+    get:
+      operationId: getVersion
+      tags: [health]
+      summary: Read the versions of the server, its data format, models and adapters
+      responses:
+        <<: *read
+        '200':
+          description: The versions.
+          content:
+            application/json:
+              schema:
+                title: Versions
+                type: object
+                required: [server, data-format, models, adapters]
+                properties:
+                  server: {type: string}
+                  data-format: {type: integer, description: The format of the data folder that the server writes.}
+                  models:
+                    description: The models that are loaded, built in or added.
+                    type: array
+                    items: {$ref: '#/components/schemas/VersionedPart'}
+                  adapters:
+                    description: The adapters that come with the program.
+                    type: array
+                    items: {$ref: '#/components/schemas/VersionedPart'}
 
   /targets:
     get:
@@ -1687,6 +1713,12 @@ components:
         recovered: {type: boolean, description: 'Made from the transaction, because its event was lost; `method`, `edge` and `address` are empty.'}
         previous: {type: string, description: The hash of the event before.}
         hash: {type: string}
+    VersionedPart:
+      type: object
+      required: [name, version]
+      properties:
+        name: {type: string}
+        version: {type: string}
     Me:
       type: object
       required: [name, groups]

@@ -176,6 +176,7 @@ final class RefusalsTest {
         "HEAD,   /api/v1/events,                                   200, 200",
         "GET,    /api/v1/backup,                                   403, 403",
         "GET,    /api/v1/audit,                                    403, 403",
+        "GET,    /api/v1/version,                                  200, 200",
         "GET,    /api/v1/models,                                   200, 200",
         "GET,    /api/v1/models/aether/2.1.0,                      200, 200",
         "GET,    /api/v1/models/aether/2.1.0/schema,               200, 200",

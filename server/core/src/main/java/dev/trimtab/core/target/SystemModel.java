@@ -7,6 +7,8 @@ import dev.trimtab.model.YangResources;
 
 /** The model of the server's own configuration, which the target {@code system} has. */
 public final class SystemModel {
+    public static final ModelId ID = new ModelId("system", "1.0.0");
+
     private SystemModel() {}
 
     /**
@@ -16,7 +18,7 @@ public final class SystemModel {
      */
     public static LoadedModel load() {
         return LoadedModel.load(new ModelDescription(
-                new ModelId("system", "1.0.0"),
+                ID,
                 "The server's own configuration",
                 new YangResources(SystemModel.class.getClassLoader())
                         .implemented("yang/system/1.0.0", "trimtab-system")

@@ -1,0 +1,26 @@
+package dev.trimtab.cli.local;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** {@code --config}, of the commands that work on a server's data. */
+final class SettingsOption {
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "the server's settings file. A variable such as TRIMTAB_REST_PORT overrides its setting, rest-port;"
+                            + " see docs/how-to/run-a-server.md")
+    private @Nullable String file;
+
+    /** Runs the server's program with these arguments and the settings file. */
+    void run(String... arguments) throws Exception {
+        var all = new ArrayList<>(List.of(arguments));
+        if (file != null) {
+            all.addAll(List.of("--config", file));
+        }
+        Program.SERVER.run(all);
+    }
+}

@@ -1,0 +1,143 @@
+#!/usr/bin/env bash
+# Installs Trimtab both ways, and uses it read-only, without root, and with neither Java, Maven nor Node on the PATH.
+#
+#   test/install/check.sh            the archive of `./trimtab package`, and `./trimtab install` from this checkout
+#   test/install/check.sh --clone    installs from a fresh clone of the last commit, which is deleted before the program runs
+set -euo pipefail
+home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
+work=$(mktemp -d)
+server=""
+
+clean_up() {
+    [ -z "$server" ] || stop_server
+    chmod -R u+w "$work"
+    rm -rf "$work"
+}
+trap clean_up EXIT
+
+fail() {
+    printf 'FAILED: %s\n' "$1" >&2
+    exit 1
+}
+
+# The user's world: an empty home, and the three programs that the start script needs.
+chmod 755 "$work"
+mkdir -m 777 "$work/user"
+mkdir -m 755 "$work/path"
+for program in bash readlink locale; do
+    ln -s "$(command -v "$program")" "$work/path/"
+done
+as_user=(env -i "PATH=$work/path" "HOME=$work/user" "TRIMTAB_SESSION=$work/user/session.json")
+[ "$(id -u)" -ne 0 ] || as_user=(setpriv --reuid=65534 --regid=65534 --clear-groups "${as_user[@]}")
+
+# Runs the command $2... as the user. It must succeed and print something that matches $1.
+expect() {
+    local pattern=$1 output
+    shift
+    output=$("${as_user[@]}" "$@" 2>&1) || fail "$* ended with $?: $output"
+    grep -qE -- "$pattern" <<<"$output" || fail "$* did not print '$pattern': $output"
+}
+
+# Starts `up` of program $1 with the variables $2..., and sets url.
+start_server() {
+    local deadline=$((SECONDS + 300))
+    : >"$work/server.log"
+    "${as_user[@]}" "${@:2}" TRIMTAB_REST_PORT=0 TRIMTAB_GNMI_PORT=0 "$1" up >>"$work/server.log" 2>&1 &
+    server=$!
+    until url=$(grep -oE 'http://127\.0\.0\.1:[0-9]+$' "$work/server.log"); do
+        if ! kill -0 "$server" || [ "$SECONDS" -gt "$deadline" ]; then
+            fail "the server does not start: $(cat "$work/server.log")"
+        fi
+        sleep 0.2
+    done
+}
+
+stop_server() {
+    kill "$server" || true
+    wait "$server" || true
+    server=""
+}
+
+# Takes a server of program $1 through its life: start, a change, backup, restore, a new password.
+check_server() {
+    local trimtab=$1 password data=$work/user/first restored=(TRIMTAB_DATA="$work/user/second" TRIMTAB_DATA_KEY="$work/user/first.key")
+    # With AOTMode=on the JVM refuses to start without its cache, which has to fit wherever the program is.
+    start_server "$trimtab" TRIMTAB_DATA="$data" TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on TRIMTAB_PORT=tcp://127.0.0.1:1 TRIMTAB_UNKNOWN=1
+    password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
+    expect admin "$trimtab" login --server "$url" --user admin <<<"$password"
+    expect . "$trimtab" set -t system '/system/targets/target[name=acme]' '{"model": "aether", "version": "2.1.0"}'
+    expect slice-from-template TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on "$trimtab" workflows
+    curl -fsS "$url/portal/" | grep '<script' >/dev/null || fail 'there is no portal'
+    curl -fsS -u "admin:$password" "$url/api/v1/version" >"$work/version.json"
+    grep -q "^{\"server\":\"$version\",\"data-format\":$(cut -d ' ' -f 2 "$data/FORMAT"),.*aether.*sd-core" "$work/version.json" ||
+        fail "the versions are $(cat "$work/version.json")"
+    expect . "$trimtab" backup "$work/user/backup"
+    stop_server
+
+    expect 'restored into' "${restored[@]}" "$trimtab" restore "$work/user/backup"
+    password=$("${as_user[@]}" "${restored[@]}" "$trimtab" reset-password | sed -n 's/.*has the password \([^ ]*\) .*/\1/p')
+    start_server "$trimtab" "${restored[@]}"
+    expect admin "$trimtab" login --server "$url" --user admin <<<"$password"
+    expect acme "$trimtab" targets
+    stop_server
+}
+
+# $1 is the program, $2 the folder of its installation.
+check_programs() {
+    local trimtab=$1
+    chmod -R a-w "$2"
+    cd "$2" # nothing may need to write into the current folder either
+    [ -s docs/how-to/install.md ] || fail 'there are no docs'
+    expect "^trimtab $version\$" "$trimtab" --version
+    expect '^  reset-password ' "$trimtab" --help
+    expect --listen "$trimtab" sd-core --help
+    expect --jar "$trimtab" plugin-host --help
+    expect . "$trimtab" models compare yang/adapter/1.0.0 yang/adapter/1.0.0
+    # The demo must not take the settings of a real server.
+    expect '^demo ok$' TRIMTAB_DATA="$work/user/real" "$trimtab" demo --check
+    [ ! -e "$work/user/real" ] || fail 'the demo used TRIMTAB_DATA'
+}
+
+check_archive() {
+    local archive folder="$work/un packed"
+    archive=$("$home/trimtab" package)
+    mkdir -m 755 "$folder"
+    tar -C "$folder" -xzf "$archive"
+    folder=$folder/$(basename "$archive" .tar.gz)
+    ln -s "$folder/bin/trimtab" "$work/link"
+    check_programs "$work/link" "$folder"
+    check_server "$work/link"
+    echo 'the archive works'
+}
+
+check_install() {
+    local prefix="$work/pre fix"
+    mkdir -p "$work/taken/bin"
+    echo mine >"$work/taken/bin/trimtab"
+    ! "$home/trimtab" install "$work/taken" 2>/dev/null || fail 'install replaced a file that is not its own'
+
+    "$home/trimtab" install "$prefix"
+    touch "$prefix/lib/trimtab/app/lib/outdated.jar" "$prefix/lib/trimtab/data.key"
+    ! "$home/trimtab" install "$prefix" 2>/dev/null || fail "install deleted a user's file"
+    rm "$prefix/lib/trimtab/data.key"
+    "$home/trimtab" install "$prefix"
+    [ ! -e "$prefix/lib/trimtab/app/lib/outdated.jar" ] || fail 'a jar of the earlier installation is left'
+    check_programs "$prefix/bin/trimtab" "$prefix/lib/trimtab"
+    echo 'the installation works'
+}
+
+check_clone() {
+    git clone -q "$home" "$work/a clone"
+    (cd "$work" && 'a clone/trimtab' install prefix)
+    rm -rf "$work/a clone"
+    check_programs "$work/prefix/bin/trimtab" "$work/prefix/lib/trimtab"
+    check_server "$work/prefix/bin/trimtab"
+    echo 'the installation from a fresh clone works'
+}
+
+version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$home/pom.xml")
+case "$*" in
+    '') check_archive; check_install ;;
+    --clone) check_clone ;;
+    *) fail "the only option is --clone, not: $*" ;;
+esac
