@@ -78,7 +78,7 @@ exec_java() {
 
 # Replaces this process with the command line $@.
 launch() {
-    [ "${1:-}" != help ] || set -- "${@:2}" --help
+    [ "${1:-help}" != help ] || set -- "${@:2}" --help
     choose "$@"
     if [ -z "$program" ]; then
         ! has_cache "$cli_jar" || options+=("-XX:AOTCache=${cli_jar%.jar}.aot")

@@ -60,9 +60,10 @@ stop_server() {
 
 # Takes a server of program $1 through its life: start, a change, backup, restore, a new password.
 check_server() {
-    local trimtab=$1 password data=$work/user/first restored=(TRIMTAB_DATA="$work/user/second" TRIMTAB_DATA_KEY="$work/user/first.key")
+    local trimtab=$1 password data=$work/user/.local/share/trimtab/data # since the current folder is read-only
+    local restored=(TRIMTAB_DATA="$work/user/second" TRIMTAB_DATA_KEY="$data.key")
     # With AOTMode=on the JVM refuses to start without its cache, which has to fit wherever the program is.
-    start_server "$trimtab" TRIMTAB_DATA="$data" TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on TRIMTAB_PORT=tcp://127.0.0.1:1 TRIMTAB_UNKNOWN=1
+    start_server "$trimtab" TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on TRIMTAB_PORT=tcp://127.0.0.1:1 TRIMTAB_UNKNOWN=1
     password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
     expect admin "$trimtab" login --server "$url" --user admin <<<"$password"
     expect . "$trimtab" set -t system '/system/targets/target[name=acme]' '{"model": "aether", "version": "2.1.0"}'

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -48,12 +49,10 @@ public final class Main implements Callable<Integer> {
     /** Runs when no command is named. */
     @Override
     public Integer call() throws Exception {
-        if (version) {
-            LocalCommands.printVersions();
-        } else {
-            CommandLine all = Objects.requireNonNull(spec).commandLine();
-            all.usage(all.getOut());
+        if (!version) {
+            throw new ParameterException(Objects.requireNonNull(spec).commandLine(), "Missing required subcommand");
         }
+        LocalCommands.printVersions();
         return ExitCode.OK;
     }
 

@@ -55,7 +55,14 @@ public final class PluginFolder implements AutoCloseable {
      */
     public static PluginFolder open(PluginConfig config, Path data, Services services) throws IOException {
         Path folder = config.folder();
-        Files.createDirectories(folder);
+        try {
+            Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw new IOException(
+                    "the plugin folder " + folder.toAbsolutePath() + " cannot be made; name another one with the"
+                            + " setting plugins: " + e,
+                    e);
+        }
         var models = new FolderModels(services, config.bounds().client(), emptied(data.resolve("plugins-running")));
         var opened = new PluginFolder(
                 folder, models, services.report(), folder.getFileSystem().newWatchService());

@@ -140,6 +140,10 @@ public record ServerConfig(
                         + file.orElseThrow());
             }
         });
+        Path current = Path.of("").toAbsolutePath();
+        if (!Files.isWritable(current)) {
+            values.putAll(UserFolders.insteadOf(current, values.keySet(), environment, warn));
+        }
         try {
             return parse(values);
         } catch (StartException e) {

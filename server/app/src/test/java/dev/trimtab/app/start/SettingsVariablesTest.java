@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,19 @@ class SettingsVariablesTest {
     void misspelledVariableIsAWarningWithoutItsValue() {
         assertThat(read(Map.of("TRIMTAB_RESTPORT", "1")).rest().port()).isEqualTo(8080);
         assertThat(warnings).containsExactly("variable TRIMTAB_RESTPORT names no setting and is ignored");
+    }
+
+    @Test
+    void readOnlyFolderGivesWayOnlyForWhatIsNeitherSetNorThere(@TempDir Path current) throws IOException {
+        Map<String, String> home = Map.of("HOME", "/h");
+
+        assertThat(UserFolders.insteadOf(current, Set.of("plugins"), home, warnings::add))
+                .isEqualTo(Map.of(
+                        "data", "/h/.local/share/trimtab/data", "credentials", "/h/.local/share/trimtab/credentials"));
+        Files.createDirectory(current.resolve("data"));
+        assertThat(UserFolders.insteadOf(current, Set.of(), Map.of("XDG_DATA_HOME", "/x"), warnings::add))
+                .isEqualTo(Map.of("plugins", "/x/trimtab/plugins"));
+        assertThat(warnings).hasSize(2);
     }
 
     @Test
