@@ -132,7 +132,10 @@ class InSyncTest {
         if (kind < Fault.values().length) {
             proxy.spoilNext(Fault.values()[kind]);
             change.run();
-            await().atMost(TIMEOUT).until(proxy::hasSpoiled);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(proxy.hasSpoiled())
+                            .as("%s", target(name).path("state"))
+                            .isTrue());
             change.run();
             proxy.release();
         } else if (kind < 6) {
@@ -155,11 +158,11 @@ class InSyncTest {
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50)).untilAsserted(() -> {
             JsonNode target = target(name);
             String sync = target.at("/state/sync").asText();
-            if (sync.equals("drifted")) {
+            if (target.at("/state/drift/differences").asInt() > 0) {
                 send(clients, "POST", "/api/v1/targets/" + name + "/drift/correct", "");
             }
             assertThat(sync + " " + target.at("/state/applied-revision").asText())
-                    .as("%s, seed %d", target, SEED)
+                    .as("%s, seed %d", target.path("state"), SEED)
                     .isEqualTo("in-sync " + target.path("revision").asText());
         });
     }

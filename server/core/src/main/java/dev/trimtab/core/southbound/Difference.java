@@ -6,13 +6,17 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -64,6 +68,39 @@ final class Difference {
             }
         }
         return new BackendChange(term, deletes, replacements, List.of());
+    }
+
+    /**
+     * The same change without the path of a container, which devices whose schema leaves out containers do not have. What was in it is
+     * deleted, and its new content is sent within the entry or the root around it.
+     */
+    static BackendChange forDevice(BackendChange change, List<TargetSnapshot> held, TargetSnapshot intended) {
+        Set<Path> deletes = new LinkedHashSet<>();
+        change.deletes().forEach(path -> delete(PathResolver.resolve(intended.model(), path), held, deletes));
+        List<BackendChange.Replacement> replacements = new ArrayList<>();
+        List<BackendChange.Update> updates = new ArrayList<>();
+        for (BackendChange.Replacement replacement : change.replacements()) {
+            Instance at = PathResolver.resolve(intended.model(), replacement.path());
+            if (at.schema().kind() == Kind.CONTAINER) {
+                delete(at, held, deletes);
+                updates.add(Updates.of(at, intended.read(at.id()).orElseThrow()));
+            } else {
+                replacements.add(replacement);
+            }
+        }
+        return new BackendChange(change.term(), List.copyOf(deletes), replacements, updates);
+    }
+
+    private static void delete(Instance at, List<TargetSnapshot> held, Set<Path> deletes) {
+        if (at.schema().kind() != Kind.CONTAINER || at.schema().presence()) {
+            deletes.add(at.path());
+            return;
+        }
+        held.stream()
+                .flatMap(one -> Nodes.below(one, at).stream())
+                .map(Match::instance)
+                .distinct()
+                .forEach(child -> delete(child, held, deletes));
     }
 
     /**

@@ -263,8 +263,10 @@ final class Reconciler implements Runnable {
             return plan(Amendment.between(from, intended, touched, backend));
         }
         BackendChange change = Difference.between(term, from, intended, touched);
-        boolean isSent = !change.isEmpty() || hasRefused;
-        return new Plan(isSent && isAdapter() ? change.with(Reminder.OF_DIFFERENCE) : change, List.of());
+        if (!change.isEmpty() || hasRefused) {
+            change = isAdapter() ? change.with(Reminder.OF_DIFFERENCE) : Difference.forDevice(change, from, intended);
+        }
+        return new Plan(change, List.of());
     }
 
     private Plan plan(Amendment amendment) {
@@ -379,6 +381,9 @@ final class Reconciler implements Runnable {
         noteRefused(intended.transaction(), intended.revision(), refusal);
         report.refused(reason(refusal));
         held.refused();
+        if (!doubt.isEmpty()) {
+            compare.run(); // a device that has lost its configuration may refuse a difference for that reason
+        }
         log.atWarn()
                 .addKeyValue("target", target)
                 .addKeyValue("transaction", intended.transaction())
