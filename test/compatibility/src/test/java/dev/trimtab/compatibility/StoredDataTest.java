@@ -176,7 +176,8 @@ class StoredDataTest {
 
         String delay = "/aether/v2.1.x/acme/traffic-class/gold/pdb";
         assertThat(get(clients, delay + "?revision=1").toString()).contains("150");
-        assertThat(clients.rest("POST", "/api/v1/transactions/" + (newest - 1) + "/rollback", "", "")
+        int shorter = newest - recorded.findValuesAsText("comment").indexOf("a shorter delay");
+        assertThat(clients.rest("POST", "/api/v1/transactions/" + shorter + "/rollback", "", "")
                         .status())
                 .isEqualTo(200);
         assertThat(get(clients, delay).toString()).contains("150");

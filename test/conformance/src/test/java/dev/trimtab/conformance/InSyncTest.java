@@ -44,6 +44,7 @@ class InSyncTest {
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
     private static final int ROUNDS = Scale.of(7, 35);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final List<Fault> FAULTS = List.of(Fault.values());
 
     @TempDir
     private static Path folder;
@@ -129,8 +130,8 @@ class InSyncTest {
 
     /** A fault of the proxy, a restart of the device without its configuration, a new connection, or only changes. */
     private void disturb(int kind, String name, FaultyProxy proxy, Runnable change, Action wipe) throws Exception {
-        if (kind < Fault.values().length) {
-            proxy.spoilNext(Fault.values()[kind]);
+        if (kind < FAULTS.size()) {
+            proxy.spoilNext(FAULTS.get(kind));
             change.run();
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(proxy.hasSpoiled())
