@@ -65,7 +65,7 @@ check_server() {
     # With AOTMode=on the JVM refuses to start without its cache, which has to fit wherever the program is.
     start_server "$trimtab" TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on TRIMTAB_PORT=tcp://127.0.0.1:1 TRIMTAB_UNKNOWN=1
     password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
-    expect admin "$trimtab" login --server "$url" --user admin <<<"$password"
+    expect 'logged in' "$trimtab" login --server "$url" --user admin <<<"$password"
     expect . "$trimtab" set -t system '/system/targets/target[name=acme]' '{"model": "aether", "version": "2.1.0"}'
     expect slice-from-template TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on "$trimtab" workflows
     curl -fsS "$url/portal/" | grep '<script' >/dev/null || fail 'there is no portal'
@@ -78,7 +78,7 @@ check_server() {
     expect 'restored into' "${restored[@]}" "$trimtab" restore "$work/user/backup"
     password=$("${as_user[@]}" "${restored[@]}" "$trimtab" reset-password | sed -n 's/.*has the password \([^ ]*\) .*/\1/p')
     start_server "$trimtab" "${restored[@]}"
-    expect admin "$trimtab" login --server "$url" --user admin <<<"$password"
+    expect 'logged in' "$trimtab" login --server "$url" --user admin <<<"$password"
     expect acme "$trimtab" targets
     stop_server
 }
