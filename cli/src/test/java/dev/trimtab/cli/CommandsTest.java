@@ -326,8 +326,8 @@ class CommandsTest {
             {"known": true, "remarks": [{"path": "/mbr", "status": "differs", "reason": "One meter.", "enforced": "no limit"},
              {"path": "/description", "status": "not-needed", "reason": "A label."}]}\
             """;
-        server.answer("GET /api/v1/targets/acme/accounting", 200, remarks)
-                .answer("GET /api/v1/targets/leaf/accounting", 200, "{\"known\": false, \"remarks\": []}");
+        server.answer("GET /api/v1/targets/acme/accounting?path=%2F", 200, remarks)
+                .answer("GET /api/v1/targets/leaf/accounting?path=%2F", 200, "{\"known\": false, \"remarks\": []}");
 
         assertThat(place.run("accounting", "acme").out()).isEqualTo("""
             PATH  STATUS   REASON
