@@ -26,6 +26,9 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.event.Events;
 import dev.trimtab.core.past.PastService;
@@ -60,29 +63,53 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One server: builds every part in the order of its dependencies, and closes them in the reverse. */
+/** One server: store, services, controllers and edges, started in this order and stopped in the reverse. */
 public final class Server implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Server.class);
     private static final Duration START_MAX = Duration.ofSeconds(60);
     /** How soon a change of {@code /system/retention} takes effect. */
     private static final Duration RETENTION_LOOK = Duration.ofSeconds(30);
+
+    private static final Duration DISK_POLL = Duration.ofSeconds(5);
     /** Noted with the mastership of each target. */
     private static final String NAME = "server-1";
     /** Who makes what devices have the configuration, where a target's settings say so. */
     private static final Principal BACKENDS = new Principal("backends", Set.of(Account.ADMINISTRATOR), "configuration");
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final Clock clock = Clock.systemUTC();
+    private final Supervisor supervisor = new Supervisor();
     private CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private int gnmiPort;
     private int restPort;
 
     private Server() {}
 
+    /** What is slow to load and needs no store, so that it loads while the store opens. */
+    private record Loading(
+            Targets targets,
+            ModelLoader program,
+            CompletableFuture<Models> models,
+            CompletableFuture<Authorizer> policy,
+            CompletableFuture<Optional<OpenIdConnect>> provider) {}
+
+    /** The data folder, opened. */
+    private record Storage(Path folder, DataKey key, RaftConfigStore store, CheckpointFolder checkpoints) {}
+
+    /** What the edges call, and what only controllers need beside it. */
+    private record Services(Targets targets, ModelPlugins plugins, ModelReport report, Edges edges) {}
+
     private void open(ServerConfig config, Consumer<String> say) throws IOException {
         Path data = dataFolder(config.data());
-        Clock clock = Clock.systemUTC();
-        var feed = new ChangeFeed(config.limits().changesHeld());
-        var targets = new Targets(feed);
+        Loading loading = beginLoading(config);
+        Storage storage = openStore(config, data, say);
+        Services services = startServices(config, storage, loading);
+        startControllers(config, storage, services, say);
+        startEdges(config, services);
+    }
+
+    private Loading beginLoading(ServerConfig config) {
+        var targets = new Targets(new ChangeFeed(config.limits().changesHeld()));
         CompletableFuture<Authorizer> policy = CompletableFuture.supplyAsync(() -> config.opa()
                 .map(opa -> PolicyAuthorizer.at(opa, targets))
                 .orElseGet(() -> PolicyAuthorizer.inProcess(targets)));
@@ -90,35 +117,45 @@ public final class Server implements AutoCloseable {
         CompletableFuture<Models> loaded = CompletableFuture.supplyAsync(program::load);
         CompletableFuture<Optional<OpenIdConnect>> provider =
                 CompletableFuture.supplyAsync(() -> provider(config, clock));
+        return new Loading(targets, program, loaded, policy, provider);
+    }
+
+    private Storage openStore(ServerConfig config, Path data, Consumer<String> say) throws IOException {
         boolean isNew = !RaftConfigStore.isIn(data);
         DataKey key = isNew ? config.dataKey().readOrMake() : config.dataKey().read();
         RaftConfigStore store = keep(RaftConfigStore.open(RaftSettings.singleNode(data, key)
                 .withTimeouts(START_MAX, config.limits().commitTimeout())));
         failure = store.failure();
+        var _ = failure.thenRun(supervisor::markDown);
         FirstAccounts.ensure(store)
                 .ifPresent(password -> say.accept("user admin has the password " + password
                         + " ; it is shown this once, and kept as a hash only"));
         if (isNew) {
-            say.accept(
-                    "all data is encrypted with the key in " + config.dataKey().path()
-                            + " ; keep a copy elsewhere, for without it nobody can read the data or a backup");
+            say.accept(config.dataKey().advice());
         }
-        Models models = ready(loaded);
-        Authorizer authorizer = ready(policy);
+        return new Storage(data, key, store, new CheckpointFolder(data.resolve("checkpoints"), key));
+    }
+
+    /** Restores the configurations, and builds what answers requests. */
+    private Services startServices(ServerConfig config, Storage storage, Loading loading) throws IOException {
+        RaftConfigStore store = storage.store();
+        Targets targets = loading.targets();
+        Models models = ready(loading.models());
+        Authorizer authorizer = ready(loading.policy());
         var tokenSettings =
                 new Tokens.Settings("trimtab", "trimtab", config.limits().tokenLifetime());
-        Optional<OpenIdConnect> oidc = ready(provider);
+        Optional<OpenIdConnect> oidc = ready(loading.provider());
         List<CredentialVerifier> foreign =
                 new ArrayList<>(config.clients().stream().toList());
         oidc.ifPresent(each -> foreign.addAll(each.verifiers()));
-        AuditLog audit = keep(AuditLog.open(data.resolve("audit"), config.audit(), authorizer, clock));
+        AuditLog audit = keep(AuditLog.open(storage.folder().resolve("audit"), config.audit(), authorizer, clock));
         audit.follow(store);
         var identities =
                 Identities.of(store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, audit, clock);
 
         ModelPlugins plugins = keep(new ModelPlugins(
                 models, config.plugins().bounds(), config.plugins().tls().orElse(null)));
-        program.plugins(plugins::builtIn);
+        loading.program().plugins(plugins::builtIn);
         var transactions = keep(new TransactionService(
                 store,
                 models,
@@ -133,25 +170,15 @@ public final class Server implements AutoCloseable {
                         .withModels(config.limits().models())));
         var connector = new GnmiConnector(config.credentials(), config.limits().messageBytesMax());
         var southbound = new Southbound(store, targets, connector, clock, NAME);
-        var checkpoints = new CheckpointFolder(data.resolve("checkpoints"), key);
-        transactions.start(checkpoints, southbound::held);
-        var retention = keep(new Retention(store, targets, checkpoints, clock));
-        retention.keepFor(Workflows.firstNeeded(store));
-        retention.start(RETENTION_LOOK);
+        transactions.start(storage.checkpoints(), southbound::held);
         var report = new ModelReport(models, targets, clock);
         plugins.start(report);
-        keep(PluginFolder.open(
-                config.plugins(), data, new PluginFolder.Services(models, plugins, transactions, report)));
-        Canonicalization.run(transactions, targets, say);
-        southbound.onAdoption((target, present, operations) -> transactions.commit(
-                new Command(BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false)));
-        keep(southbound).start();
+
         var reads = new ReadService(targets, authorizer, audit);
         var history = new History(store, models, authorizer);
         var changeSets = new ChangeSets(store, transactions, reads, clock);
-        var workflows = keep(new Workflows(
-                new Parts(store, targets, transactions, reads, southbound::drives, clock), models, authorizer));
-        workflows.start(data.resolve("workflows"));
+        var workflows = new Workflows(
+                new Parts(store, targets, transactions, reads, southbound::drives, clock), models, authorizer);
         var edges = new Edges(
                 transactions,
                 reads,
@@ -171,14 +198,47 @@ public final class Server implements AutoCloseable {
                 southbound,
                 models,
                 authorizer,
-                new Backups(authorizer, targets, key, List.of(store, checkpoints)),
+                new Backups(authorizer, targets, storage.key(), List.of(store, storage.checkpoints())),
                 identities,
                 oidc.map(OpenIdConnect::signIns),
                 audit,
-                RequestMemory.ofHeap());
-        gnmiPort = keep(GnmiServer.start(config, edges)).port();
-        restPort = keep(RestServer.start(config, edges)).port();
-        keep(feed::close); // closed first: whoever waits for changes returns
+                RequestMemory.ofHeap(),
+                supervisor);
+        return new Services(targets, plugins, report, edges);
+    }
+
+    /** Models come first, and values in their canonical form: backends and workflows must see both. */
+    private void startControllers(ServerConfig config, Storage storage, Services services, Consumer<String> say)
+            throws IOException {
+        Edges core = services.edges();
+        TransactionService transactions = core.transactions();
+        supervise(PluginFolder.open(
+                config.plugins(),
+                storage.folder(),
+                new PluginFolder.Services(core.models(), services.plugins(), transactions, services.report())));
+        Canonicalization.run(transactions, services.targets(), say);
+        core.southbound()
+                .onAdoption((target, present, operations) -> transactions.commit(new Command(
+                        BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false)));
+        keep(core.southbound()).start(supervisor);
+        keep(core.workflows()).start(supervisor, storage.folder().resolve("workflows"));
+        core.audit().controllers().forEach(this::supervise);
+
+        var retention = new Retention(storage.store(), services.targets(), storage.checkpoints(), clock);
+        retention.keepFor(Workflows.firstNeeded(storage.store()));
+        retention.keepFor(core.audit()::firstNeeded);
+        supervise(retention.controller(RETENTION_LOOK));
+        supervise(Periodic.onEveryNode("disk-space", DISK_POLL, storage.store()::requireDiskSpace));
+    }
+
+    private void startEdges(ServerConfig config, Services services) throws IOException {
+        gnmiPort = keep(GnmiServer.start(config, services.edges())).port();
+        restPort = keep(RestServer.start(config, services.edges())).port();
+        keep(services.targets().feed()::close); // closed first: whoever waits for changes returns
+    }
+
+    private void supervise(Controller controller) {
+        keep(supervisor.start(controller));
     }
 
     private static <T> T ready(CompletableFuture<T> part) {
@@ -252,6 +312,7 @@ public final class Server implements AutoCloseable {
 
     @Override
     public void close() {
+        supervisor.markDown();
         while (!parts.isEmpty()) {
             try {
                 parts.pop().close();

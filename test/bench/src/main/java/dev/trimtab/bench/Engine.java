@@ -5,6 +5,8 @@ import dev.trimtab.app.raft.RaftConfigStore;
 import dev.trimtab.app.raft.RaftSettings;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.plugin.Plugins;
@@ -52,7 +54,7 @@ final class Engine implements AutoCloseable {
     private final ConfigStore store;
     private final PastService past;
     private final Targets targets = new Targets(new ChangeFeed(CHANGES_HELD));
-    private final Retention retention;
+    private final Supervised retention;
     private @Nullable TransactionService transactions;
     private final AtomicInteger changes = new AtomicInteger();
     private final Duration start;
@@ -70,7 +72,6 @@ final class Engine implements AutoCloseable {
         var models = new Models(ServedModel.of(SystemModel.load()), List.of(served));
         past = new PastService(store, models, new ReadService(targets, authorizer));
         var checkpoints = new CheckpointFolder(folder.resolve("checkpoints"), KEY);
-        retention = new Retention(store, targets, checkpoints, Clock.systemUTC());
         var service =
                 new TransactionService(store, models, Plugins.NONE, targets, authorizer, Clock.systemUTC(), settings);
         try {
@@ -79,7 +80,8 @@ final class Engine implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         start = Duration.ofNanos(System.nanoTime() - began);
-        retention.start(Duration.ofSeconds(1));
+        retention = new Supervisor()
+                .start(new Retention(store, targets, checkpoints, Clock.systemUTC()).controller(Duration.ofSeconds(1)));
         transactions = service;
         var id = served.model().id();
         String target = "{\"model\":\"" + id.name() + "\",\"version\":\"" + id.version() + "\"}";

@@ -7,6 +7,8 @@ import dev.trimtab.core.audit.AuditQuery;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.transaction.History;
@@ -70,6 +72,8 @@ public final class AuditLog implements Audit, AutoCloseable {
     /** The newest transaction when the audit log was last completed. */
     private long due;
 
+    private volatile long firstNeeded = 1;
+
     private record Noted(Instant time, AuditEvent event) {}
 
     /**
@@ -94,7 +98,6 @@ public final class AuditLog implements Audit, AutoCloseable {
             throws IOException {
         var audit = new AuditLog(folder, settings, authorizer, clock);
         audit.every(PAUSE, audit::write);
-        audit.every(SUMMARY_EVERY, audit::writeAll);
         return audit;
     }
 
@@ -103,12 +106,27 @@ public final class AuditLog implements Audit, AutoCloseable {
         writer.scheduleWithFixedDelay(work, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Adds an event for each transaction that has none, now and from now on. Called once, before anything is committed. */
+    /** Adds an event for each transaction that has none. Called once, before anything is committed. */
     public synchronized void follow(ConfigStore transactions) {
         store = transactions;
         due = transactions.lastIndex();
-        complete();
-        every(COMPLETED_EVERY, this::complete);
+        try {
+            complete();
+        } catch (RuntimeException e) { // the server starts all the same, and the controller retries
+            log.atError().setCause(e).log("the audit log cannot be completed from the transactions");
+        }
+    }
+
+    /** The periodic work, to be started after {@link #follow}. */
+    public List<Controller> controllers() {
+        return List.of(
+                Periodic.onEveryNode("audit-recovery", COMPLETED_EVERY, this::complete),
+                Periodic.onEveryNode("audit-summary", SUMMARY_EVERY, this::writeAll));
+    }
+
+    /** The hold on retention: the oldest transaction whose event may not be on the disk. */
+    public long firstNeeded() {
+        return firstNeeded;
     }
 
     /** Adds an event for each transaction that was committed before the last call and has none. */
@@ -123,10 +141,14 @@ public final class AuditLog implements Audit, AutoCloseable {
                 recover(transactions.read(known.firstMissing(), RECOVERED_AT_ONCE), known);
             }
             known.save(files);
+            firstNeeded = known.firstMissing();
             due = transactions.lastIndex();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException e) {
             coverage = null;
-            log.atError().setCause(e).log("the audit record cannot be completed from the transactions");
+            throw new UncheckedIOException("the audit log cannot be completed from the transactions", e);
+        } catch (RuntimeException e) {
+            coverage = null;
+            throw e;
         }
     }
 

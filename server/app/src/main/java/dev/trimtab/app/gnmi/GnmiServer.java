@@ -6,6 +6,9 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.grpc.GrpcServers;
 import io.grpc.BindableService;
 import io.grpc.InsecureServerCredentials;
@@ -26,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,12 +47,16 @@ public final class GnmiServer implements AutoCloseable {
     /** More than there may be subscriptions, so that one too many is told so and does not wait. */
     private static final int CALLS_PER_CONNECTION_MAX = 16_384;
 
+    private static final Duration HEALTH_POLL = Duration.ofSeconds(1);
+
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final HealthStatusManager health = new HealthStatusManager();
     private final GnmiSettings settings;
     private final GnmiService service;
     private final ServerTls tls;
     private final Server server;
+    private final Supervisor supervisor;
+    private @Nullable Supervised healthUpdates;
 
     /**
      * @param authenticator who sent a request; throws {@link dev.trimtab.engine.failure.FailureException} with {@code Unauthenticated}
@@ -63,6 +71,7 @@ public final class GnmiServer implements AutoCloseable {
             BindableService... others)
             throws IOException {
         this.settings = settings;
+        this.supervisor = services.supervisor();
         this.service = new GnmiService(services, settings, clock);
         this.tls = new ServerTls(TLS_LOOKS);
         var open = new OpenCalls();
@@ -110,8 +119,8 @@ public final class GnmiServer implements AutoCloseable {
      * @throws StartException when it cannot listen, or its certificate cannot be used
      */
     public static GnmiServer start(ServerConfig config, Edges core) throws IOException {
-        var services =
-                new GnmiServices(core.models(), core.reads(), core.transactions(), core.southbound(), core.memory());
+        var services = new GnmiServices(
+                core.models(), core.reads(), core.transactions(), core.southbound(), core.memory(), core.supervisor());
         var server = new GnmiServer(
                 GnmiSettings.of(config),
                 services,
@@ -133,11 +142,18 @@ public final class GnmiServer implements AutoCloseable {
         } catch (IOException e) {
             throw StartException.cannotListen("gNMI", settings.address(), settings.port(), e);
         }
-        health.setStatus("gnmi.gNMI", ServingStatus.SERVING);
+        updateHealth();
+        healthUpdates = supervisor.start(Periodic.onEveryNode("grpc-health", HEALTH_POLL, this::updateHealth));
         log.atInfo()
                 .addKeyValue("port", port())
                 .addKeyValue("tls", settings.tls() != null)
                 .log("gNMI is served");
+    }
+
+    private void updateHealth() {
+        ServingStatus status = supervisor.isReady() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+        health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
+        health.setStatus("gnmi.gNMI", status);
     }
 
     /** The port it listens at. */
@@ -153,6 +169,9 @@ public final class GnmiServer implements AutoCloseable {
     /** Lets calls end for two seconds, then cancels what still runs. */
     @Override
     public void close() {
+        if (healthUpdates != null) {
+            healthUpdates.close();
+        }
         health.enterTerminalState();
         GrpcServers.stop(server);
         executor.shutdownNow();

@@ -1,6 +1,7 @@
 package dev.trimtab.app.gnmi;
 
 import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.target.Models;
@@ -12,4 +13,5 @@ record GnmiServices(
         ReadService reads,
         TransactionService transactions,
         Southbound southbound,
-        RequestMemory memory) {}
+        RequestMemory memory,
+        Supervisor supervisor) {}

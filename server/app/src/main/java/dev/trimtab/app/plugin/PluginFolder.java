@@ -1,10 +1,13 @@
 package dev.trimtab.app.plugin;
 
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import java.io.IOException;
-import java.nio.file.ClosedWatchServiceException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
@@ -24,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>An event only says that there is something to look at; what is there is found by looking at all of it. A file that changes while
  * it is read is left for the event that its next change brings. Its own thread alone changes anything.
  */
-public final class PluginFolder implements AutoCloseable {
+public final class PluginFolder implements Controller {
     private static final Logger log = LoggerFactory.getLogger(PluginFolder.class);
     private static final WatchEvent.Kind<?>[] KINDS = {
         StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_MODIFY, StandardWatchEventKinds.ENTRY_DELETE
@@ -34,7 +37,6 @@ public final class PluginFolder implements AutoCloseable {
     private final FolderModels models;
     private final ModelReport report;
     private final WatchService watch;
-    private final Thread thread = Thread.ofPlatform().name("trimtab-plugins").unstarted(this::follow);
     private final Map<String, Stamp> seen = new HashMap<>();
 
     private PluginFolder(Path folder, FolderModels models, ModelReport report, WatchService watch) {
@@ -48,7 +50,7 @@ public final class PluginFolder implements AutoCloseable {
     public record Services(Models models, ModelPlugins plugins, TransactionService transactions, ModelReport report) {}
 
     /**
-     * Takes what is in the folder, which is made where there is none, and follows it from then on.
+     * Opens the folder, which is made where there is none.
      *
      * @param data folder for copies of the jars that run
      * @throws IOException when a folder cannot be made or watched
@@ -64,12 +66,8 @@ public final class PluginFolder implements AutoCloseable {
                     e);
         }
         var models = new FolderModels(services, config.bounds().client(), emptied(data.resolve("plugins-running")));
-        var opened = new PluginFolder(
+        return new PluginFolder(
                 folder, models, services.report(), folder.getFileSystem().newWatchService());
-        folder.register(opened.watch, KINDS);
-        opened.look();
-        opened.thread.start();
-        return opened;
     }
 
     /** What a server that was killed left behind is of no use. */
@@ -83,37 +81,56 @@ public final class PluginFolder implements AutoCloseable {
         return folder;
     }
 
-    private void follow() {
+    @Override
+    public String name() {
+        return "plugin-folder";
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return false;
+    }
+
+    /** Plugins' code runs on it. */
+    @Override
+    public Thread.Builder thread() {
+        return Thread.ofPlatform().daemon();
+    }
+
+    /** Loads what is in the folder, so that its models are served from the first request on. */
+    @Override
+    public void start() {
         try {
-            while (true) {
-                WatchKey key = watch.take();
-                key.pollEvents(); // also where events were lost: all of it is looked at
-                lookAgain();
-                key.reset();
-            }
-        } catch (InterruptedException | ClosedWatchServiceException e) {
-            log.atDebug().log("the plugin folder is watched no more");
+            look();
+        } catch (RuntimeException e) {
+            stop();
+            throw e;
         }
     }
 
-    private void lookAgain() {
-        try {
+    @Override
+    public void run(Context context) throws InterruptedException {
+        while (!context.isStopping()) {
             look();
-        } catch (RuntimeException e) { // somebody else's code, or a file system
-            log.atError().addKeyValue("folder", folder).setCause(e).log("the plugin folder cannot be followed");
+            context.succeeded();
+            WatchKey key = watch.take();
+            key.pollEvents(); // also where events were lost: all of it is looked at
+            key.reset();
         }
     }
 
     private void look() {
         Set<String> present = new HashSet<>();
-        try (var files = Files.list(folder)) {
-            files.sorted().filter(PluginFolder::concerns).forEach(file -> {
-                present.add(String.valueOf(file.getFileName()));
-                look(file);
-            });
+        try {
+            folder.register(watch, KINDS); // each time, since the folder may have been replaced
+            try (var files = Files.list(folder)) {
+                files.sorted().filter(PluginFolder::concerns).forEach(file -> {
+                    present.add(String.valueOf(file.getFileName()));
+                    look(file);
+                });
+            }
         } catch (IOException e) {
-            log.atWarn().addKeyValue("folder", folder).setCause(e).log("the plugin folder cannot be read");
-            return;
+            throw new UncheckedIOException("the plugin folder " + folder + " cannot be read", e);
         }
         for (String name : Set.copyOf(seen.keySet())) {
             if (!present.contains(name)) {
@@ -159,20 +176,27 @@ public final class PluginFolder implements AutoCloseable {
                         .addKeyValue("reason", e.getMessage())
                         .log("a file of the plugin folder brings no model");
             }
+        } catch (FailureException e) {
+            seen.remove(name); // the file is not at fault, so it is retried
+            throw e;
+        } catch (RuntimeException | LinkageError e) { // a plugin's fault must not keep other files from loading
+            var failure = new Failure.Internal(e);
+            report.refuse(name, failure.message());
+            log.atError()
+                    .addKeyValue("file", name)
+                    .addKeyValue("reference", failure.reference())
+                    .setCause(e)
+                    .log("a file of the plugin folder cannot be loaded");
         }
     }
 
     /** Ends the code of its jars. */
     @Override
-    public void close() {
-        thread.interrupt();
+    public void stop() {
         try {
             watch.close();
-            thread.join();
         } catch (IOException e) {
             log.atWarn().setCause(e).log("the watch of the plugin folder does not close");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
         models.close();
     }

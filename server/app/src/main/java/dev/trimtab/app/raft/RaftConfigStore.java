@@ -193,6 +193,11 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         return batches.commit(batch);
     }
 
+    /** Fails with {@code Unavailable} while the disk is too full for changes */
+    public void requireDiskSpace() {
+        space.requireRoom();
+    }
+
     @Override
     public long lastIndex() {
         return view.read(StoreState::lastIndex);

@@ -1,18 +1,34 @@
 package dev.trimtab.app.rest;
 
+import dev.trimtab.core.controller.Health;
+import dev.trimtab.core.controller.Supervisor;
 import io.javalin.http.Context;
+import java.util.Locale;
 import java.util.Set;
 
-/**
- * Tells an orchestrator that the process lives and takes requests; nothing else, since anybody may ask.
- *
- * <p>The server listens only after it has restored its configuration, so that it answers is the answer to both.
- */
+/** Tells orchestrators and monitors how the server is, in one word: anybody may ask. {@link ControllerResource} has the details. */
 final class HealthResource {
-    void up(Context ctx) {
+    private final Supervisor supervisor;
+
+    HealthResource(Supervisor supervisor) {
+        this.supervisor = supervisor;
+    }
+
+    void live(Context ctx) {
+        answer(ctx, Health.UP);
+    }
+
+    void ready(Context ctx) {
+        answer(ctx, supervisor.isReady() ? Health.UP : Health.DOWN);
+    }
+
+    void health(Context ctx) {
+        answer(ctx, supervisor.health());
+    }
+
+    private static void answer(Context ctx, Health health) {
         Query.of(ctx, Set.of());
-        ctx.header("Cache-Control", "no-store")
-                .contentType(Media.JSON.type())
-                .result(Json.bytes(Json.object().put("status", "up")));
+        ctx.status(health == Health.DOWN ? 503 : 200);
+        SessionResource.answer(ctx, Json.object().put("status", health.name().toLowerCase(Locale.ROOT)));
     }
 }

@@ -11,6 +11,7 @@ import dev.trimtab.app.identity.People;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
+import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Action;
 import dev.trimtab.core.list.ListService;
 import io.javalin.Javalin;
@@ -164,11 +165,11 @@ public final class RestServer implements AutoCloseable {
     }
 
     /** What needs no credentials. */
-    private static void open(ResourceRoutes routes, SessionResource session, ProviderResource provider) {
-        var health = new HealthResource();
-        routes.get("/api/v1/health", health::up);
-        routes.get("/api/v1/ready", health::up);
-        routes.get("/api/v1/live", health::up);
+    private void open(ResourceRoutes routes, SessionResource session, ProviderResource provider) {
+        var health = new HealthResource(services.supervisor());
+        routes.get("/api/v1/health", health::health);
+        routes.get("/api/v1/ready", health::ready);
+        routes.get("/api/v1/live", health::live);
         routes.add("/api/v1/login", Map.of(GET, provider::ways, POST, session::login));
         routes.get("/api/v1/oidc/login", provider::begin);
         routes.get("/api/v1/oidc/callback", provider::finish);
@@ -220,6 +221,8 @@ public final class RestServer implements AutoCloseable {
                         DELETE, session.conditional(entriesOfTargets::delete)));
         routes.get("/api/v1/targets/{target}/url", session.known(targets::url));
         routes.get("/api/v1/version", session.known(new VersionResource(services.models())::get));
+        var controllers = new ControllerResource(services.supervisor(), services.authorizer());
+        routes.get("/api/v1/controllers", session.guarded(AuditEvent.Action.READ, controllers::list));
         routes.get("/api/v1/audit", session.known(new AuditResource(services.audit())::list));
         routes.get("/api/v1/targets/{target}/accounting", session.known(new AccountingResource(services)::get));
         var drift = new DriftResource(services, changes, settings);

@@ -9,6 +9,7 @@ import dev.trimtab.app.workflow.Workflows;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.event.Events;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.pick.PickService;
@@ -45,7 +46,8 @@ record RestServices(
         Authorizer authorizer,
         Backups backups,
         Backends backends,
-        RequestMemory memory) {
+        RequestMemory memory,
+        Supervisor supervisor) {
 
     static RestServices of(Edges core) {
         return new RestServices(
@@ -64,7 +66,8 @@ record RestServices(
                 core.authorizer(),
                 core.backups(),
                 Backends.of(core.southbound()),
-                core.memory());
+                core.memory(),
+                core.supervisor());
     }
 
     /** What is known of the targets' backends. */

@@ -7,6 +7,7 @@ import dev.trimtab.app.workflow.Workflows;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.event.Events;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.pick.PickService;
@@ -34,4 +35,5 @@ public record Edges(
         Identities identities,
         Optional<SignIns> signIns,
         AuditLog audit,
-        RequestMemory memory) {}
+        RequestMemory memory,
+        Supervisor supervisor) {}

@@ -22,7 +22,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +45,6 @@ final class Instances {
     private static final String INSTANCES = "workflows/instance/";
     private static final String KEYS = "workflows/key/";
     private static final String TIMES = "workflows/time/";
-    private static final String POSITION = "workflows/position";
     private static final int KEY_CHARS_MAX = 300;
 
     private final ConfigStore store;
@@ -214,15 +212,6 @@ final class Instances {
                 .filter(one -> one.instance().ended() == null)
                 .isPresent();
         return !isRunning && commit(List.of(RecordChange.remove(record)));
-    }
-
-    /** The newest transaction that workflows were started for; empty if it was never kept. */
-    OptionalLong position() {
-        return text(POSITION).map(Long::parseLong).map(OptionalLong::of).orElse(OptionalLong.empty());
-    }
-
-    void keepPosition(long transaction) {
-        commit(List.of(put(POSITION, Long.toString(transaction))));
     }
 
     /** When a workflow is started next by time; empty if that is not known for this timetable. */

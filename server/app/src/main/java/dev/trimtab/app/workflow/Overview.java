@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /** Shows how many instances there are below {@code /system/workflows}, and deletes those that ended long ago. Not thread-safe. */
 final class Overview {
@@ -39,19 +40,26 @@ final class Overview {
     /**
      * Does nothing if it was called within the last second: it looks at every instance.
      *
-     * @param beforeDeletion done before instances are deleted
+     * @param savePosition saves how far the log was read, and gives that index. An instance keeps its transaction from starting it again;
+     *     once it is deleted, only the position does.
      */
-    void look(Instant now, Runnable beforeDeletion) {
+    void look(Instant now, LongSupplier savePosition) {
         if (now.isBefore(looked.plus(PACE))) {
             return;
         }
         looked = now;
         List<Instances.Kept> all = instances.all();
         show(all, now);
-        List<RecordChange> old = old(all, now);
+        List<Instances.Kept> old = old(all, now);
         if (!old.isEmpty()) {
-            beforeDeletion.run();
-            instances.commit(old);
+            String unfinished = Triggers.idPrefix(savePosition.getAsLong() + 1); // it may be retried
+            List<RecordChange> removals = old.stream()
+                    .filter(kept -> !kept.instance().id().startsWith(unfinished))
+                    .map(kept -> RecordChange.remove(kept.record()))
+                    .toList();
+            if (!removals.isEmpty()) {
+                instances.commit(removals);
+            }
         }
     }
 
@@ -86,17 +94,17 @@ final class Overview {
         return Objects.requireNonNull(kept.instance().ended());
     }
 
-    private static List<RecordChange> old(List<Instances.Kept> all, Instant now) {
+    private static List<Instances.Kept> old(List<Instances.Kept> all, Instant now) {
         List<Instances.Kept> ended = all.stream()
                 .filter(kept -> kept.instance().ended() != null)
                 .sorted(Comparator.comparing(Overview::end).reversed())
                 .toList();
-        List<RecordChange> old = new ArrayList<>();
+        List<Instances.Kept> old = new ArrayList<>();
         long bytes = 0;
         for (int i = 0; i < ended.size(); i++) {
             bytes += ended.get(i).record().value().length;
             if (i >= ENDED_MAX || bytes > ENDED_BYTES_MAX || end(ended.get(i)).isBefore(now.minus(KEPT))) {
-                old.add(RecordChange.remove(ended.get(i).record()));
+                old.add(ended.get(i));
             }
         }
         return old;

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Striped;
+import dev.trimtab.core.controller.Backoff;
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
@@ -42,10 +44,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An instance that waits has no thread. Thread-safe.
  */
-final class Runner implements AutoCloseable {
+final class Runner implements Controller, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Runner.class);
     private static final int ID_BYTES = 5;
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofSeconds(1);
     /** Changes that come within this time are looked at together. */
     private static final Duration PACE = Duration.ofMillis(50);
 
@@ -61,6 +63,9 @@ final class Runner implements AutoCloseable {
     private final Map<String, Watched> watching = new ConcurrentHashMap<>();
     private final Map<String, ScheduledFuture<?>> alarms = new ConcurrentHashMap<>();
     private final Map<String, Answered> answered = new ConcurrentHashMap<>();
+    /** Instances whose state could not be read or stored, with their failures in a row. */
+    private final Map<String, Integer> retrying = new ConcurrentHashMap<>();
+
     private final Multiset<String> steered = ConcurrentHashMultiset.create();
     private final AtomicLong turns = new AtomicLong();
     private final Listeners listeners = new Listeners();
@@ -131,9 +136,36 @@ final class Runner implements AutoCloseable {
         crashes = guard;
     }
 
+    @Override
+    public String name() {
+        return "workflow-instances";
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
     /** Goes on with everything that has not ended. */
-    void start() {
+    @Override
+    public void start() {
         running().forEach(kept -> wake(kept.instance().id()));
+    }
+
+    @Override
+    public void run(Context context) throws InterruptedException {
+        while (context.sleep(POLL)) {
+            look();
+            context.succeeded();
+        }
+    }
+
+    @Override
+    public Optional<String> health() {
+        return retrying.keySet().stream()
+                .findAny()
+                .map(id -> "the state of instance " + id + " cannot be stored; instances that are retried: "
+                        + retrying.size());
     }
 
     private List<Instances.Kept> running() {
@@ -275,7 +307,9 @@ final class Runner implements AutoCloseable {
 
     private static boolean isListening(Instance instance) {
         State.Pending pending = instance.state().pending();
-        return pending != null && pending.effect() instanceof Effect.News;
+        return instance.state().status() == State.Status.RUNNING
+                && pending != null
+                && pending.effect() instanceof Effect.News;
     }
 
     /**
@@ -303,6 +337,9 @@ final class Runner implements AutoCloseable {
                     .addKeyValue("transaction", transaction)
                     .addKeyValue("reason", e.failure().message())
                     .log("an event cannot be handed to a workflow instance");
+        } catch (RuntimeException | Error e) { // one instance must not hold up the events of all others
+            setAside(id, e);
+            listeners.remove(id);
         } finally {
             turns.incrementAndGet();
             lock.unlock();
@@ -320,13 +357,21 @@ final class Runner implements AutoCloseable {
     }
 
     /** Lets those go on for whom something has changed. What backends report wakes nobody up: somebody has to look now and then. */
-    void look() {
+    private void look() {
         isLookPlanned.set(false);
         watching.forEach((id, watched) -> {
-            if (!Objects.equals(watched.present().get(), watched.seen()) && watching.remove(id, watched)) {
+            if (hasChanged(watched) && watching.remove(id, watched)) {
                 wake(id);
             }
         });
+    }
+
+    private static boolean hasChanged(Watched watched) {
+        try {
+            return !Objects.equals(watched.present().get(), watched.seen());
+        } catch (RuntimeException _) {
+            return true; // the instance meets the failure itself, and is retried or fails
+        }
     }
 
     /** Keeps an answer until the instance goes on, so that the other system is not asked again. */
@@ -345,26 +390,35 @@ final class Runner implements AutoCloseable {
         lock.lock();
         try {
             forget(id);
-            instances.find(id).ifPresent(this::run);
+            instances.find(id).ifPresent(this::advance);
             if (instances.find(id).filter(kept -> isListening(kept.instance())).isEmpty()) {
                 listeners.remove(id);
             }
-        } catch (FailureException e) {
-            log.atDebug()
-                    .addKeyValue("instance", id)
-                    .addKeyValue("reason", e.failure().message())
-                    .log("it waits");
-            wakeAt(id, parts.clock().instant().plus(RETRY));
-        } catch (RuntimeException e) {
-            log.atError().addKeyValue("instance", id).setCause(e).log("a workflow instance cannot go on");
+            retrying.remove(id);
+        } catch (RuntimeException | Error e) {
+            retryLater(id, e);
         } finally {
             turns.incrementAndGet();
             lock.unlock();
         }
     }
 
+    /** For an instance that could neither go on nor be stored as failed. Nothing else would wake it. */
+    private void retryLater(String id, Throwable cause) {
+        int failures = retrying.merge(id, 1, Integer::sum);
+        wakeAt(id, parts.clock().instant().plus(Backoff.after(failures)));
+        if (Backoff.isLogged(failures)) {
+            boolean isTransient = cause instanceof FailureException known && Problems.isPassing(known.failure());
+            (isTransient ? log.atDebug() : log.atError())
+                    .addKeyValue("instance", id)
+                    .addKeyValue("failures", failures)
+                    .setCause(cause)
+                    .log("a workflow instance is retried");
+        }
+    }
+
     /** An instance that cannot go on must not be shown as running. */
-    private void run(Instances.Kept kept) {
+    private void advance(Instances.Kept kept) {
         String id = kept.instance().id();
         if (crashes.isCulprit(id)) {
             log.atError().addKeyValue("instance", id).log("a workflow instance was running at two crashes in a row");
@@ -378,15 +432,12 @@ final class Runner implements AutoCloseable {
             }
             turn(kept).run();
         } catch (FailureException e) {
-            throw e;
-        } catch (RuntimeException | StackOverflowError e) {
-            var failure = new Failure.Internal(e);
-            log.atError()
-                    .addKeyValue("instance", id)
-                    .addKeyValue("reference", failure.reference())
-                    .setCause(e)
-                    .log("a workflow instance cannot go on");
-            setAside(id, failure.message());
+            if (Problems.isPassing(e.failure())) {
+                throw e;
+            }
+            setAside(id, e.failure().message());
+        } catch (RuntimeException | Error e) {
+            setAside(id, e);
         } finally {
             crashes.survived(id);
         }
@@ -399,6 +450,16 @@ final class Runner implements AutoCloseable {
                 ? null
                 : pending.effect().until();
         return until != null && until.isAfter(parts.clock().instant());
+    }
+
+    private void setAside(String id, Throwable cause) {
+        var failure = new Failure.Internal(cause);
+        log.atError()
+                .addKeyValue("instance", id)
+                .addKeyValue("reference", failure.reference())
+                .setCause(cause)
+                .log("a workflow instance cannot go on");
+        setAside(id, failure.message());
     }
 
     private void setAside(String id, String reason) {

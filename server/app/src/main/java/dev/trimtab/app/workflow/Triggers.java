@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts workflows without anybody asking: after changes, by what backends report, and by time. Not thread-safe. */
+/** Starts workflows without anybody asking: after changes, by what backends report, and by time. Each of the three may have a thread of its own. */
 final class Triggers {
     private static final Logger log = LoggerFactory.getLogger(Triggers.class);
     static final String SERVER = "server";
@@ -32,7 +32,6 @@ final class Triggers {
     private final Definitions definitions;
     private final Instances instances;
     private final Runner runner;
-    private final Overview overview;
     private final StateTriggers ofState;
     /** What was logged within the last minute: thousands of objects may have the same reason. */
     private final Cache<String, Boolean> said = CacheBuilder.newBuilder()
@@ -51,7 +50,6 @@ final class Triggers {
         this.definitions = definitions;
         this.instances = instances;
         this.runner = runner;
-        this.overview = new Overview(parts.targets(), definitions, instances);
         this.ofState = new StateTriggers(parts.targets(), instances, this, rights);
     }
 
@@ -79,7 +77,7 @@ final class Triggers {
         for (Trigger trigger : ofChanges()) {
             String name = trigger.workflow().name();
             for (JsonNode event : events.at(trigger.filter().place(), trigger.workflow())) {
-                String id = "t" + transaction.index() + "-" + numbers.merge(name, 1, Integer::sum) + "-" + name;
+                String id = idPrefix(transaction.index()) + numbers.merge(name, 1, Integer::sum) + "-" + name;
                 boolean isOwn = transaction
                         .principal()
                         .equals(trigger.workflow().principal().subject());
@@ -97,6 +95,11 @@ final class Triggers {
                 }
             }
         }
+    }
+
+    /** How the ids of the instances begin that a transaction triggers. */
+    static String idPrefix(long transaction) {
+        return "t" + transaction + "-";
     }
 
     /** What has led to a transaction: a person, or an instance and whatever led to that. */
@@ -152,16 +155,25 @@ final class Triggers {
         return event.path("target").asText() + " " + event.path("path").asText();
     }
 
-    /**
-     * Looks at what can start workflows beside transactions.
-     *
-     * @param beforeDeletion done before old instances are deleted
-     */
-    void look(Runnable beforeDeletion) {
-        overview.look(parts.clock().instant(), beforeDeletion);
-        definitions.startable().stream()
-                .filter(workflow -> workflow.definition().timetable() != null)
-                .forEach(this::lookAtTime);
+    /** Starts the workflows whose time has come. One that fails does not hold up the others. */
+    void pollSchedules() {
+        RuntimeException failure = null;
+        for (Workflow workflow : definitions.startable()) {
+            try {
+                if (workflow.definition().timetable() != null) {
+                    lookAtTime(workflow);
+                }
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Starts the workflows that the state of backends triggers. */
+    void pollState() {
         ofState.look(
                 all().stream().filter(trigger -> trigger.filter().isOfState()).toList(),
                 parts.clock().instant());

@@ -8,6 +8,10 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.LogConsumer;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
@@ -25,12 +29,15 @@ import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.State;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -47,13 +54,18 @@ public final class Workflows implements AutoCloseable {
     /** Most instances that one request ends. */
     private static final int CANCELLED_MAX = 1000;
 
+    private static final Duration POLL = Duration.ofSeconds(1);
+
     private final Parts parts;
     private final Authorizer authorizer;
     private final Rights rights;
     private final Definitions definitions;
     private final Instances instances;
     private final Runner runner;
-    private final Follower follower;
+    private final Triggers triggers;
+    private final ChangeHandler changes;
+    /** Closes what {@link #start} has started, the last one first. */
+    private final Deque<Runnable> stops = new ConcurrentLinkedDeque<>();
 
     /** A transaction that a workflow would make. */
     public record Planned(String comment, List<Effect.Write> operations) {}
@@ -73,19 +85,20 @@ public final class Workflows implements AutoCloseable {
         this.definitions = new Definitions(parts.targets());
         this.instances = new Instances(parts.store());
         this.runner = new Runner(parts, definitions, instances, rights);
-        this.follower = follower(models);
+        this.triggers = new Triggers(parts, definitions, instances, runner, rights);
+        this.changes = changeHandler(models);
     }
 
     /** The server itself sees everything; what a workflow is told of it is up to its groups, and never a secret. */
-    private Follower follower(Models models) {
+    private ChangeHandler changeHandler(Models models) {
         Authorizer everything = (_, _, _) -> PolicyDecision.EVERYTHING;
         var past = new PastService(parts.store(), models, new ReadService(parts.targets(), everything));
         var server = new Principal("server", Set.of(), "server");
-        return new Follower(
+        return new ChangeHandler(
                 parts,
                 instances,
                 runner,
-                new Triggers(parts, definitions, instances, runner, rights),
+                triggers,
                 new History(parts.store(), models, everything),
                 new Changes(parts.targets(), past, rights),
                 server);
@@ -100,28 +113,42 @@ public final class Workflows implements AutoCloseable {
 
     /** The oldest transaction that the history has to keep, so that workflows miss none. */
     public static LongSupplier firstNeeded(ConfigStore store) {
-        var instances = new Instances(store);
-        return () -> Follower.firstNeeded(instances);
+        return ChangeHandler.position(store)::firstNeeded;
     }
 
-    /** Goes on with what was running; called once, when the configurations are there. */
+    /** Goes on with what was running, under a supervisor of its own; called once, when the configurations are there. */
     public void start() {
-        start(CrashGuard.NONE);
+        start(new Supervisor(), CrashGuard.NONE);
     }
 
     /**
-     * The same, and sets aside instances that were running at two crashes in a row.
+     * The same under the server's supervisor. Sets aside instances that were running at two crashes in a row.
      *
      * @param folder of this server alone, for crash markers
      */
-    public void start(java.nio.file.Path folder) {
-        start(new CrashGuard(folder));
+    public void start(Supervisor supervisor, java.nio.file.Path folder) {
+        start(supervisor, new CrashGuard(folder));
     }
 
-    private void start(CrashGuard crashes) {
+    void start(Supervisor supervisor, CrashGuard crashes) {
         runner.guard(crashes);
-        follower.start();
-        runner.start();
+        changes.resumeListeners();
+        var consumer = new LogConsumer(
+                "workflow-changes", parts.store(), ChangeHandler.position(parts.store()), changes, parts.clock());
+        runner.listeners().watch(consumer::wake);
+        stops.push(parts.targets().feed().watch(consumer::wake));
+        var overview = new Overview(parts.targets(), definitions, instances);
+        List<Controller> controllers = List.of(
+                consumer,
+                runner,
+                polling("workflow-schedules", triggers::pollSchedules),
+                polling("workflow-state-triggers", triggers::pollState),
+                polling("workflow-cleanup", () -> overview.look(parts.clock().instant(), consumer::savePosition)));
+        controllers.forEach(controller -> stops.push(supervisor.start(controller)::close));
+    }
+
+    private static Controller polling(String name, Runnable work) {
+        return Periodic.onLeader(name, POLL, work).startingNow();
     }
 
     /** By name, the newest version first. */
@@ -449,7 +476,9 @@ public final class Workflows implements AutoCloseable {
 
     @Override
     public void close() {
-        follower.close();
+        while (!stops.isEmpty()) {
+            stops.pop().run();
+        }
         runner.close();
     }
 }

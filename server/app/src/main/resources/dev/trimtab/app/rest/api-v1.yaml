@@ -1584,7 +1584,7 @@ paths:
       security: [{}]
       responses:
         '200':
-          description: It does.
+          description: It takes requests. Only `/api/v1/health` says `degraded`, while some background work fails.
           content:
             application/json:
               schema:
@@ -1592,8 +1592,18 @@ paths:
                 type: object
                 required: [status]
                 properties:
-                  status: {type: string, enum: [up]}
+                  status: {type: string, enum: [up, degraded]}
         '400': {$ref: '#/components/responses/Malformed'}
+        '503':
+          description: It is stopping, or changes cannot reach their backends. `/api/v1/live` never says so.
+          content:
+            application/json:
+              schema:
+                title: NotReady
+                type: object
+                required: [status]
+                properties:
+                  status: {type: string, enum: [down]}
         default: {$ref: '#/components/responses/Failed'}
   /api/v1/ready:
     get:
@@ -1605,6 +1615,45 @@ paths:
       <<: *health
       operationId: getLive
       summary: Ask whether the process lives
+  /api/v1/controllers:
+    get:
+      operationId: listControllers
+      tags: [health]
+      summary: List the background work and its problems
+      description: For administrators.
+      responses:
+        <<: *read
+        '200':
+          description: One entry for each kind of controller, ordered by name.
+          content:
+            application/json:
+              schema:
+                title: Controllers
+                type: object
+                required: [controllers]
+                properties:
+                  controllers:
+                    type: array
+                    items:
+                      title: ControllerStatus
+                      type: object
+                      required: [name, leader-only, count, unhealthy, failures, problems]
+                      properties:
+                        name: {type: string}
+                        leader-only: {type: boolean, description: Whether only the leader runs it.}
+                        count: {type: integer, description: How many there are now.}
+                        unhealthy: {type: integer, description: How many of them have a problem.}
+                        failures: {type: integer, format: int64, description: Failures since the server started.}
+                        problems:
+                          type: array
+                          description: At most 100.
+                          items:
+                            title: ControllerProblem
+                            type: object
+                            required: [subject, reason]
+                            properties:
+                              subject: {type: string, description: The target; empty for work of the whole server.}
+                              reason: {type: string}
   /api/v1/version:
     get:
       operationId: getVersion

@@ -2,7 +2,9 @@ package dev.trimtab.app.gnmi;
 
 import static dev.trimtab.app.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.Encoding;
@@ -131,6 +133,19 @@ class CapabilitiesTest {
                 .check(HealthCheckRequest.newBuilder().setService("gnmi.gNMI").build());
 
         assertThat(health.getStatus()).isEqualTo(ServingStatus.SERVING);
+    }
+
+    @Test
+    void healthSaysNotServingOnceTheServerIsDown() throws Exception {
+        try (var own = GnmiFixture.start();
+                var asking = own.client(new Credentials.Basic("admin", "right"))) {
+            own.supervisor.markDown();
+
+            await().until(() -> HealthGrpc.newBlockingStub(asking.channel)
+                            .check(HealthCheckRequest.getDefaultInstance())
+                            .getStatus()
+                    == ServingStatus.NOT_SERVING);
+        }
     }
 
     private record FirstOf<T>(CompletableFuture<T> value) implements StreamObserver<T> {

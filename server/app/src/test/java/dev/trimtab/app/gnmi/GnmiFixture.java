@@ -8,6 +8,7 @@ import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Connector;
@@ -63,6 +64,7 @@ final class GnmiFixture implements AutoCloseable {
     final Targets targets;
     final TransactionService transactions;
     final GnmiServer server;
+    final Supervisor supervisor = new Supervisor();
     final RequestMemory memory = new RequestMemory(MEMORY, _ -> true);
     final ConfigStore store = ConfigStore.inMemory();
     /** Of the newest call, as the server sees it. */
@@ -88,7 +90,8 @@ final class GnmiFixture implements AutoCloseable {
         transactions.start();
         southbound = new Southbound(store, targets, connector, clock, "test");
         southbound.start();
-        var services = new GnmiServices(models, new ReadService(targets, authorizer), transactions, southbound, memory);
+        var services = new GnmiServices(
+                models, new ReadService(targets, authorizer), transactions, southbound, memory, supervisor);
         server = new GnmiServer(settings, services, this::authenticate, clock);
         server.start();
     }

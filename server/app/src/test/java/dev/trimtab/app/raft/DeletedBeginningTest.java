@@ -9,6 +9,8 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.backup.BackupFile;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.retention.Retention;
@@ -104,7 +106,7 @@ class DeletedBeginningTest {
         private final Targets targets = new Targets(new ChangeFeed(1000));
         private final CheckpointFolder checkpoints;
         private final TransactionService service;
-        private final Retention retention;
+        private final Supervised retention;
         private final Backups backups;
 
         Node(Path data) throws IOException {
@@ -120,8 +122,9 @@ class DeletedBeginningTest {
                     Clock.systemUTC(),
                     TransactionSettings.DEFAULT);
             service.start(checkpoints, List::of);
-            retention = new Retention(store, targets, checkpoints, Clock.systemUTC());
-            retention.start(Duration.ofMillis(5));
+            retention = new Supervisor()
+                    .start(new Retention(store, targets, checkpoints, Clock.systemUTC())
+                            .controller(Duration.ofMillis(5)));
             backups = new Backups(
                     (_, _, _) -> PolicyDecision.EVERYTHING, targets, TestKey.KEY, List.of(store, checkpoints));
         }

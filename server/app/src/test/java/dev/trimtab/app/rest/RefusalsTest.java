@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.app.rest.RestFixture.Answer;
 import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.engine.failure.FailureException;
 import io.javalin.http.HandlerType;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -185,6 +188,7 @@ final class RefusalsTest {
         "GET,    /openapi,                                         200, 200",
         "GET,    /openapi/aether/v2.1.x.json,                      200, 200",
         "GET,    /openapi/aether/v2.1.x.yaml,                      200, 200",
+        "GET,    /api/v1/controllers,                              403, 403",
         "GET,    /openapi/api/v1.json,                             200, 200",
         "GET,    /openapi/aether/absent.json,                      404, 404",
     })
@@ -212,6 +216,52 @@ final class RefusalsTest {
                         rest.sendAs("Bearer " + token, method, path, body).status())
                 .as(reason)
                 .isEqualTo(401));
+    }
+
+    @Test
+    void healthSaysWhatIsTrueAndOnlyAdministratorsLearnWhy() {
+        try (var _ = rest.supervisor.start(Periodic.onLeader("broken", Duration.ZERO, () -> {
+            throw new IllegalStateException("sesame");
+        }))) {
+            await().until(() -> rest.sendAs("", "GET", "/api/v1/health", "")
+                    .json()
+                    .toString()
+                    .equals("{\"status\":\"degraded\"}"));
+            assertThat(rest.sendAs("", "GET", "/api/v1/ready", "").status()).isEqualTo(200);
+            assertThat(rest.get("/api/v1/controllers").json().toString())
+                    .contains("broken", "reference")
+                    .doesNotContain("sesame");
+        }
+        try (var _ = rest.supervisor.start(new Controller() {
+            @Override
+            public String name() {
+                return "essential";
+            }
+
+            @Override
+            public boolean isLeaderOnly() {
+                return true;
+            }
+
+            @Override
+            public boolean isEssential() {
+                return true;
+            }
+
+            @Override
+            public void run(Context context) {
+                throw new IllegalStateException("broken");
+            }
+        })) {
+            await().until(() -> rest.sendAs("", "GET", "/api/v1/ready", "").status() == 503);
+            assertThat(rest.sendAs("", "GET", "/api/v1/health", "").status()).isEqualTo(503);
+            assertThat(rest.sendAs("", "GET", "/api/v1/live", "").status()).isEqualTo(200);
+        }
+        assertThat(rest.sendAs("", "GET", "/api/v1/health", "")
+                        .json()
+                        .path("status")
+                        .asText())
+                .isEqualTo("up");
     }
 
     private static int denialsOfReader() {

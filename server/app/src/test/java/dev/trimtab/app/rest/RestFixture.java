@@ -22,6 +22,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.event.Events;
 import dev.trimtab.core.past.PastService;
@@ -85,6 +86,8 @@ final class RestFixture implements AutoCloseable {
     static final String SIGN_IN = "admin:" + PASSWORD;
 
     private static final Principal ADMIN = new Principal("admin", Set.of(Account.ADMINISTRATOR), "test");
+    final Supervisor supervisor = new Supervisor();
+
     private static final Map<String, Set<String>> USERS = Map.of(
             "admin", Set.of(Account.ADMINISTRATOR),
             "reader", Set.of("readers"),
@@ -164,7 +167,8 @@ final class RestFixture implements AutoCloseable {
                 authorizer,
                 new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
                 new AnsweringBackends(),
-                memory);
+                memory,
+                supervisor);
         var settings = new RestSettings(
                 "127.0.0.1",
                 0,

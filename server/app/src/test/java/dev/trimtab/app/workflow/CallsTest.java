@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
@@ -148,7 +149,7 @@ final class CallsTest {
     /** Starts an engine, and leaves in {@code after} what a crash leaves once the other system was called so often. */
     private void crash(Path folder, Path after, int calls, Consumer<Workflows> work) throws IOException {
         try (Workflows workflows = server.engine(server.store)) {
-            workflows.start(folder);
+            workflows.start(new Supervisor(), folder);
             work.accept(workflows);
             await().until(() -> keys.size() == calls);
             Files.createDirectories(after);
@@ -178,7 +179,7 @@ final class CallsTest {
         crash(folder.resolve("1"), folder.resolve("2"), 3, _ -> {});
 
         try (Workflows workflows = server.engine(server.store)) {
-            workflows.start(folder.resolve("2"));
+            workflows.start(new Supervisor(), folder.resolve("2"));
 
             State setAside = await().until(
                             () -> workflows.require(Configured.ANN, ids.get(1)).state(),

@@ -55,7 +55,7 @@ final class OverviewTest {
             }
 
             new Overview(server.targets, new Definitions(server.targets), instances)
-                    .look(NOON.plusSeconds(COUNT), () -> {});
+                    .look(NOON.plusSeconds(COUNT), () -> 0);
 
             assertThat(server.store.records("").stream()
                             .mapToLong(record -> record.value().length)
@@ -75,7 +75,7 @@ final class OverviewTest {
                 instances.commit(instances.creation(instance("i" + days, State.Status.COMPLETED, start, end)));
             }
 
-            new Overview(server.targets, new Definitions(server.targets), instances).look(NOON, () -> {});
+            new Overview(server.targets, new Definitions(server.targets), instances).look(NOON, () -> 0);
 
             assertThat(instances.all()).extracting(kept -> kept.instance().id()).containsExactly("i29");
         }

@@ -4,13 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.controller.Health;
+import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.State;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -145,7 +154,7 @@ final class TriggersTest {
             server.put(Configured.ACME, "/traffic-class[traffic-class-id=a]", "{}");
             await().until(() -> instances(workflows).stream().anyMatch(one -> one.ended() != null));
         }
-        new Instances(server.store).keepPosition(before); // as after a crash
+        ChangeHandler.position(server.store).save(before); // as after a crash
         server.define("first", definition);
         server.define("other", definition);
 
@@ -154,6 +163,63 @@ final class TriggersTest {
             awaitInstances(workflows, 3);
 
             assertThat(instances(workflows)).extracting(Instance::workflow).containsOnlyOnce("middle");
+        }
+    }
+
+    /** The store, whose commits throw as long as {@code failures} is above zero. */
+    private ConfigStore failing(AtomicInteger failures, String keyPrefix) {
+        return (ConfigStore) Proxy.newProxyInstance(
+                ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("commit")
+                            && ((Proposal) ((List<?>) arguments[0]).getFirst())
+                                    .records().stream()
+                                            .anyMatch(change -> change.key().startsWith(keyPrefix))
+                            && failures.getAndDecrement() > 0) {
+                        throw new IllegalStateException("a defect");
+                    }
+                    return method.invoke(server.store, arguments);
+                });
+    }
+
+    @Test
+    void anExceptionLosesNoTriggerAfterAPositionOfFormat2() {
+        server.define(
+                "note",
+                "schedule: {on: {one: {with: {type: dev.trimtab.change, path: /traffic-class}}}}\ndo: [{a: {set: {n: 1}}}]");
+        server.put(Configured.ACME, "/traffic-class[traffic-class-id=seen]", "{}");
+        long position = server.store.lastIndex();
+        server.store.commit(List.of(Proposal.ofRecords(List.of(RecordChange.create(
+                "workflows/position", Long.toString(position).getBytes(StandardCharsets.UTF_8))))));
+        server.put(Configured.ACME, "/traffic-class[traffic-class-id=new]", "{}");
+
+        try (Workflows workflows = server.engine(failing(new AtomicInteger(3), "workflows/instance/"))) {
+            workflows.start();
+
+            awaitInstances(workflows, 1);
+            assertThat(instances(workflows).getFirst().id()).startsWith("t" + (position + 1) + "-");
+        }
+    }
+
+    @Test
+    void anInstanceThatCannotEvenBeStoredAsFailedIsRetried() {
+        server.define("nap", "do: [{a: {wait: PT1H}}]");
+        var failures = new AtomicInteger();
+        var supervisor = new Supervisor();
+        ConfigStore store = failing(failures, "workflows/instance/");
+        try (Workflows workflows = server.engine(store)) {
+            workflows.start(Configured.ANN, "nap", null, JsonNodeFactory.instance.objectNode());
+        }
+        server.ahead = Duration.ofHours(2);
+        failures.set(Integer.MAX_VALUE);
+
+        try (Workflows workflows = server.engine(store)) {
+            workflows.start(supervisor, CrashGuard.NONE);
+            await().until(() -> supervisor.health() == Health.DEGRADED);
+            failures.set(0);
+
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> instances(workflows).getFirst().state().status() != State.Status.RUNNING);
+            await().until(() -> supervisor.health() == Health.UP);
         }
     }
 
@@ -219,7 +285,7 @@ final class TriggersTest {
             server.ahead = Duration.ofDays(31);
             awaitInstances(workflows, 0);
 
-            assertThat(new Instances(server.store).position()).hasValue(server.store.lastIndex());
+            assertThat(ChangeHandler.position(server.store).load()).hasValue(server.store.lastIndex());
         }
     }
 
@@ -230,7 +296,7 @@ final class TriggersTest {
             do: [{a: {set: '${ (.after | tonumber) - (.before | tonumber) }'}}]
             """);
         long position = server.store.lastIndex();
-        new Instances(server.store).keepPosition(position);
+        ChangeHandler.position(server.store).save(position);
         for (int i = 0; i < 1010; i++) {
             server.put(Configured.ACME, "/traffic-class[traffic-class-id=a]/description", "\"" + i + "\"");
         }

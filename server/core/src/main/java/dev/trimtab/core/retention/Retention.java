@@ -1,6 +1,8 @@
 package dev.trimtab.core.retention;
 
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
@@ -16,9 +18,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each node decides for itself, because each has its own files and checkpoints. See ADR 0019.
  */
-public final class Retention implements AutoCloseable {
+public final class Retention {
     private static final Logger log = LoggerFactory.getLogger(Retention.class);
     private static final Path SETTINGS = Path.parse("/system/retention");
 
@@ -44,8 +43,6 @@ public final class Retention implements AutoCloseable {
     private final CheckpointFolder checkpoints;
     private final InstantSource clock;
     private final List<LongSupplier> followers = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("trimtab-retention").daemon().factory());
 
     /** All transactions before this one are too old. */
     private long old;
@@ -73,20 +70,12 @@ public final class Retention implements AutoCloseable {
     }
 
     /**
-     * Begins to delete.
+     * The controller that deletes.
      *
-     * @param every how often it looks whether something is to be deleted
+     * @param every how often it checks whether something is to be deleted
      */
-    public void start(Duration every) {
-        var _ = thread.scheduleWithFixedDelay(this::look, every.toMillis(), every.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private void look() {
-        try {
-            deleteOld();
-        } catch (RuntimeException e) {
-            log.atError().setCause(e).log("old transactions could not be deleted; the next try is soon");
-        }
+    public Controller controller(Duration every) {
+        return Periodic.onEveryNode("retention", every, this::deleteOld);
     }
 
     private void deleteOld() {
@@ -154,15 +143,5 @@ public final class Retention implements AutoCloseable {
     private static long number(VisibleTarget system, String leaf) {
         Match match = system.require(SETTINGS.child(leaf), Content.CONFIG);
         return ((Number) match.node().body()).longValue();
-    }
-
-    @Override
-    public void close() {
-        thread.shutdown();
-        try {
-            thread.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

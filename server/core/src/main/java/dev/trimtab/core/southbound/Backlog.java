@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,14 +123,6 @@ final class Backlog {
         newest = steps.isEmpty() ? null : newest;
         if (forgotten != null && forgotten.compareTo(revision) <= 0) {
             forgotten = null;
-        }
-    }
-
-    /** Returns after {@code millis}, whatever is signalled meanwhile; earlier when closed. */
-    synchronized void rest(long millis) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        for (long left = millis; left > 0 && !closed; left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
-            wait(left);
         }
     }
 

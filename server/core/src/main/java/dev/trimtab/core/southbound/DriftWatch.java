@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.Operation;
@@ -25,8 +26,9 @@ import org.slf4j.LoggerFactory;
  * Compares from time to time what a backend has with what it was given, and sees to the difference as the target's settings say. Changes do
  * not wait for it.
  */
-final class DriftWatch implements Runnable {
+final class DriftWatch implements Controller {
     private static final Logger log = LoggerFactory.getLogger(DriftWatch.class);
+    private static final String FAILED = "the comparison failed; the server's log has the cause";
     /** After which a backend is looked at that is just being changed. */
     private static final Duration SOON = Duration.ofSeconds(2);
     /** How long somebody who asks waits for the answer. Routers take many seconds to tell what they have. */
@@ -49,6 +51,9 @@ final class DriftWatch implements Runnable {
 
     /** Pause after a comparison that got no answer. */
     private Duration retry = SOON;
+
+    /** Whether the last comparison ended with an exception. */
+    private volatile boolean failed;
 
     private boolean due;
     private boolean ended;
@@ -122,16 +127,45 @@ final class DriftWatch implements Runnable {
     }
 
     @Override
-    public void run() {
-        Duration pause = first();
-        try {
-            while (await(pause)) {
+    public String name() {
+        return "drift-check";
+    }
+
+    @Override
+    public String subject() {
+        return target.value();
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
+    /** A comparison that throws is repeated no faster than one that gets no answer: it reads all of the backend. */
+    @Override
+    public void run(Context supervision) throws InterruptedException {
+        Duration pause = failed ? retry : first();
+        while (await(pause)) {
+            Duration retried = retry;
+            try {
                 pause = check();
+                failed = false;
+                supervision.succeeded();
+            } catch (RuntimeException | Error e) {
+                failed = true;
+                known = false;
+                retry = Pauses.after(retried, interval);
+                context.report().unverified(FAILED);
+                throw e;
+            } finally {
                 looked();
             }
-        } catch (InterruptedException e) {
-            log.atDebug().addKeyValue("target", target).log("the comparison is told to stop");
         }
+    }
+
+    @Override
+    public Optional<String> health() {
+        return failed ? Optional.of(FAILED) : Optional.empty();
     }
 
     private synchronized void looked() {
@@ -186,10 +220,6 @@ final class DriftWatch implements Runnable {
             Duration pause = retry;
             retry = Pauses.after(retry, interval);
             return pause;
-        } catch (RuntimeException e) {
-            log.atError().addKeyValue("target", target).setCause(e).log("the comparison failed");
-            context.report().unverified("the comparison failed; the server's log has the cause");
-            return interval;
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Proposal;
@@ -42,7 +45,8 @@ final class Releases implements AutoCloseable {
     /** Removals that the store does not have yet, each with the target's last connection if that is known. */
     private final Map<TargetId, Optional<ConnectionSettings>> unrecorded = new ConcurrentHashMap<>();
 
-    private final Set<Thread> workers = ConcurrentHashMap.newKeySet();
+    private final Set<Supervised> workers = ConcurrentHashMap.newKeySet();
+    private volatile Supervisor supervisor = new Supervisor();
     private volatile boolean closed;
 
     /** @param onReleased told of an adapter that has released a target, whose objects another target may be waiting for */
@@ -60,11 +64,12 @@ final class Releases implements AutoCloseable {
     }
 
     /** Goes on with what the last run has not finished. */
-    void start() {
+    void start(Supervisor supervisor) {
+        this.supervisor = supervisor;
         for (StoredRecord stored : store.records(AdapterRecord.PREFIX)) {
             AdapterRecord adapter = AdapterRecord.of(stored);
             if (adapter.isRemoved()) {
-                work(() -> release(adapter));
+                work(adapter.target(), () -> release(adapter));
             } else if (targets.settings(adapter.target()).isEmpty()) {
                 removed(adapter.target(), null);
             }
@@ -78,7 +83,7 @@ final class Releases implements AutoCloseable {
      */
     void removed(TargetId target, @Nullable ConnectionSettings last) {
         if (unrecorded.putIfAbsent(target, Optional.ofNullable(last)) == null) {
-            work(() -> {
+            work(target, () -> {
                 for (Duration pause = PAUSE_FIRST; !tryRecordRemoval(target); pause = Pauses.after(pause, PAUSE_MAX)) {
                     Thread.sleep(pause);
                 }
@@ -121,7 +126,7 @@ final class Releases implements AutoCloseable {
                     .orElse(before.connection());
             var removed = new AdapterRecord(before.target(), connection, mastership.next());
             change(RecordChange.replace(stored, removed.bytes()));
-            work(() -> release(removed));
+            work(removed.target(), () -> release(removed));
         }
     }
 
@@ -210,26 +215,37 @@ final class Releases implements AutoCloseable {
         void run() throws InterruptedException;
     }
 
-    private void work(Work work) {
-        Thread worker = Thread.ofVirtual().name("trimtab-release").unstarted(() -> {
-            try {
+    private void work(TargetId target, Work work) {
+        workers.removeIf(Supervised::hasStopped);
+        workers.add(supervisor.start(new Controller() {
+            @Override
+            public String name() {
+                return "target-release";
+            }
+
+            @Override
+            public String subject() {
+                return target.value();
+            }
+
+            @Override
+            public boolean isLeaderOnly() {
+                return true;
+            }
+
+            @Override
+            public void run(Context context) throws InterruptedException {
                 if (!closed) {
                     work.run();
                 }
-            } catch (InterruptedException e) {
-                log.atDebug().log("the release goes on after the next start");
-            } finally {
-                workers.remove(Thread.currentThread());
             }
-        });
-        workers.add(worker);
-        worker.start();
+        }));
     }
 
     @Override
     public void close() {
         closed = true;
         unrecorded.keySet().forEach(this::tryRecordRemoval);
-        workers.forEach(Thread::interrupt);
+        workers.forEach(Supervised::interrupt);
     }
 }

@@ -1,7 +1,7 @@
 package dev.trimtab.core.southbound;
 
 import com.google.common.collect.Lists;
-import com.google.common.util.concurrent.Uninterruptibles;
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.FailureException;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -25,25 +24,36 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-final class Results implements AutoCloseable {
+final class Results implements Controller {
     private static final Logger log = LoggerFactory.getLogger(Results.class);
     private static final int BATCH_MAX = 1000;
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final ConfigStore store;
     private final BlockingQueue<TargetResult> queue = new LinkedBlockingQueue<>(100_000);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition recorded = lock.newCondition();
-    private final Thread thread = Thread.ofVirtual().name("trimtab-results").unstarted(this::run);
+    /** Taken from the queue, and not recorded yet. */
+    private final List<TargetResult> batch = new ArrayList<>();
+
     private volatile boolean closed;
 
     Results(ConfigStore store) {
         this.store = store;
     }
 
-    void start() {
-        thread.start();
+    @Override
+    public String name() {
+        return "backend-results";
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
+    @Override
+    public boolean isEssential() {
+        return true;
     }
 
     /** Takes the results; waits while too many are not written yet. */
@@ -83,34 +93,17 @@ final class Results implements AutoCloseable {
                 .findFirst();
     }
 
-    private void run() {
-        List<TargetResult> batch = new ArrayList<>();
-        while (!closed) {
-            try {
-                if (batch.isEmpty()) {
-                    batch.add(queue.take());
-                }
-                queue.drainTo(batch, BATCH_MAX - batch.size());
-                record(batch);
-                batch.clear();
-                tell();
-            } catch (FailureException e) {
-                log.atWarn().addKeyValue("reason", e.failure().message()).log("results are not recorded yet");
-                pause();
-            } catch (InterruptedException e) {
-                log.atDebug().log("the recorder of results is told to stop");
+    @Override
+    public void run(Context context) throws InterruptedException {
+        while (!context.isStopping()) {
+            if (batch.isEmpty()) {
+                batch.add(queue.take());
             }
-        }
-        synchronized (this) {
-            Thread.interrupted(); // the store must not see the signal to stop
-        }
-        queue.drainTo(batch);
-        try {
-            Lists.partition(batch, BATCH_MAX).forEach(this::record);
-        } catch (FailureException e) {
-            log.atWarn()
-                    .addKeyValue("reason", e.failure().message())
-                    .log("results could not be recorded before the stop");
+            queue.drainTo(batch, BATCH_MAX - batch.size());
+            record(batch);
+            batch.clear();
+            tell();
+            context.succeeded();
         }
     }
 
@@ -129,20 +122,6 @@ final class Results implements AutoCloseable {
         }
     }
 
-    /** A store that is not available is asked again a little later; an end of the recorder ends the wait. */
-    private void pause() {
-        lock.lock();
-        try {
-            for (long nanos = PAUSE_NANOS; nanos > 0 && !closed; ) {
-                nanos = recorded.awaitNanos(nanos);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private void tell() {
         lock.lock();
         try {
@@ -152,14 +131,15 @@ final class Results implements AutoCloseable {
         }
     }
 
-    /** Records what is queued, in bounded time. */
+    /** Records what is queued, and ends every wait. */
     @Override
-    public void close() {
-        synchronized (this) {
+    public void stop() {
+        try {
+            queue.drainTo(batch);
+            Lists.partition(batch, BATCH_MAX).forEach(this::record);
+        } finally {
             closed = true;
-            thread.interrupt();
+            tell();
         }
-        Uninterruptibles.joinUninterruptibly(thread, STOP_TIMEOUT);
-        tell();
     }
 }

@@ -1,6 +1,8 @@
 package dev.trimtab.core.southbound;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Change;
@@ -16,17 +18,16 @@ import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Has one reconciler for each target with a connection, and hands it the target's changes.
@@ -34,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe.
  */
 public final class Southbound implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Southbound.class);
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
@@ -53,14 +53,21 @@ public final class Southbound implements AutoCloseable {
     private volatile Adoption adoption = (target, _, _) -> {
         throw new IllegalStateException("nobody takes over what " + target + " has");
     };
-    private final Thread dispatcher =
-            Thread.ofVirtual().name("trimtab-southbound").unstarted(this::dispatch);
+    /** The controllers that all targets share, the last one started first. */
+    private final Deque<Supervised> shared = new ConcurrentLinkedDeque<>();
+
+    private volatile Supervisor supervisor = new Supervisor();
     private long seen;
     private volatile boolean closed;
 
     private record Running(
-            TargetSettings settings, Backlog backlog, StateReport report, Accounting accounting, Thread thread) {
+            TargetSettings settings,
+            Backlog backlog,
+            StateReport report,
+            Accounting accounting,
+            Supervised reconciler) {
         void end() {
+            reconciler.cancel();
             backlog.close();
             report.end();
         }
@@ -82,14 +89,20 @@ public final class Southbound implements AutoCloseable {
         this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
     }
 
-    /** Begins to reconcile every target; called once, after the transaction service has started. */
+    /** The same as {@link #start(Supervisor)}, under a supervisor of its own. */
     public void start() {
-        results.start();
-        reports.start();
+        start(supervisor);
+    }
+
+    /** Begins to reconcile every target; called once, after the transaction service has started. */
+    public void start(Supervisor supervisor) {
+        this.supervisor = supervisor;
+        shared.push(supervisor.start(reports));
+        shared.push(supervisor.start(results));
         seen = targets.feed().last(); // before any reconciler reads a tree, so that none misses a change
-        dispatcher.start();
+        shared.push(supervisor.start(new Dispatcher()));
         initialSync.begin(configured().filter(this::drives).toList());
-        releases.start();
+        releases.start(supervisor);
         targets.onSettings(this::follow);
         configured().forEach(this::follow);
     }
@@ -224,69 +237,78 @@ public final class Southbound implements AutoCloseable {
     }
 
     private Running launch(TargetSettings settings, ConnectionSettings connection, StateReport report) {
-        TargetId target = settings.target();
         var backlog = new Backlog();
         var accounting = new Accounting(report);
-        Thread thread = Thread.ofVirtual()
-                .name("trimtab-reconcile-" + target)
-                .start(() -> drive(settings, connection, report, accounting, backlog));
-        return new Running(settings, backlog, report, accounting, thread);
+        Supervised reconciler =
+                supervisor.start(new TargetController(settings, connection, report, accounting, backlog));
+        return new Running(settings, backlog, report, accounting, reconciler);
     }
 
-    /** Runs a reconciler until it is closed; one that fails begins again with the whole configuration. */
-    private void drive(
-            TargetSettings settings,
-            ConnectionSettings connection,
-            StateReport report,
-            Accounting accounting,
-            Backlog backlog) {
-        TargetId target = settings.target();
-        var lateSets = new LateSets(clock, connection.requestTimeout());
-        try {
-            while (!backlog.isClosed()) {
-                try {
-                    releases.recordRemoval(target);
-                    long term = mastership.next();
-                    Held held = takeOver(target, backlog);
-                    if (held == null) {
-                        return;
-                    }
-                    backlog.signal();
-                    var context = new Reconciler.Context(
-                            settings,
-                            connection,
-                            held,
-                            lateSets,
-                            targets,
-                            results,
-                            report,
-                            accounting,
-                            releases,
-                            clock);
-                    Backend backend = connect(context, backlog);
-                    var watch = new DriftWatch(context, backend, backlog, adoption);
-                    watches.put(target, watch);
-                    Thread.ofVirtual().name("trimtab-drift-" + target).start(watch);
-                    try {
-                        new Reconciler(context, backend, backlog, term, () -> applied(target, watch), watch::look)
-                                .run();
-                    } finally {
-                        watch.end();
-                        watches.remove(target, watch);
-                    }
-                } catch (FailureException e) {
-                    log.atWarn()
-                            .addKeyValue("target", target)
-                            .addKeyValue("reason", e.failure().message())
-                            .log("the target waits for the store");
-                    backlog.rest(PAUSE.toMillis());
-                } catch (RuntimeException e) {
-                    log.atError().addKeyValue("target", target).setCause(e).log("reconciler failed");
-                    backlog.rest(PAUSE.toMillis());
-                }
+    /** Runs a target's reconciler and its drift check. After a failure both begin again, with a new term and connection. */
+    private final class TargetController implements Controller {
+        private final TargetSettings settings;
+        private final ConnectionSettings connection;
+        private final StateReport report;
+        private final Accounting accounting;
+        private final Backlog backlog;
+        private final LateSets lateSets;
+
+        TargetController(
+                TargetSettings settings,
+                ConnectionSettings connection,
+                StateReport report,
+                Accounting accounting,
+                Backlog backlog) {
+            this.settings = settings;
+            this.connection = connection;
+            this.report = report;
+            this.accounting = accounting;
+            this.backlog = backlog;
+            this.lateSets = new LateSets(clock, connection.requestTimeout());
+        }
+
+        @Override
+        public String name() {
+            return "reconciler";
+        }
+
+        @Override
+        public String subject() {
+            return settings.target().value();
+        }
+
+        @Override
+        public boolean isLeaderOnly() {
+            return true;
+        }
+
+        @Override
+        public void run(Context supervision) {
+            TargetId target = settings.target();
+            releases.recordRemoval(target);
+            long term = mastership.next();
+            Held held = takeOver(target, backlog);
+            if (held == null) {
+                return;
             }
-        } catch (InterruptedException e) {
-            log.atDebug().addKeyValue("target", target).log("reconciler is told to stop");
+            backlog.signal();
+            var context = new Reconciler.Context(
+                    settings, connection, held, lateSets, targets, results, report, accounting, releases, clock);
+            Backend backend = connect(context, backlog);
+            var watch = new DriftWatch(context, backend, backlog, adoption);
+            watches.put(target, watch);
+            Supervised driftCheck = supervisor.start(watch);
+            Runnable onApplied = () -> {
+                supervision.succeeded();
+                applied(target, watch);
+            };
+            try {
+                new Reconciler(context, backend, backlog, term, onApplied, watch::look).run();
+            } finally {
+                driftCheck.cancel();
+                watch.end();
+                watches.remove(target, watch);
+            }
         }
     }
 
@@ -318,25 +340,44 @@ public final class Southbound implements AutoCloseable {
         return backlog.isClosed() ? null : holdings.take(target);
     }
 
-    private void dispatch() {
-        try {
-            while (!closed) {
+    /** Hands each change to its target's reconciler. */
+    private final class Dispatcher implements Controller {
+        @Override
+        public String name() {
+            return "change-dispatcher";
+        }
+
+        @Override
+        public boolean isLeaderOnly() {
+            return true;
+        }
+
+        @Override
+        public boolean isEssential() {
+            return true;
+        }
+
+        @Override
+        public void run(Context context) throws InterruptedException {
+            while (!context.isStopping()) {
                 switch (targets.feed().after(seen, LOOK)) {
                     case ChangeFeed.Batch.Changes(List<Change> changes) -> {
-                        changes.forEach(this::hand);
-                        seen = changes.isEmpty() ? seen : changes.getLast().sequence();
+                        for (Change change : changes) {
+                            hand(change);
+                            seen = change.sequence();
+                        }
                     }
                     case ChangeFeed.Batch.Lagged() -> {
-                        seen = targets.feed().last();
+                        long last = targets.feed().last();
                         tellOfMissedChanges();
+                        seen = last;
                     }
                     case ChangeFeed.Batch.Closed() -> {
                         return;
                     }
                 }
+                context.succeeded();
             }
-        } catch (InterruptedException e) {
-            log.atDebug().log("southbound is told to stop");
         }
     }
 
@@ -358,7 +399,6 @@ public final class Southbound implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        dispatcher.interrupt();
         List<Running> stopping;
         synchronized (this) {
             stopping = List.copyOf(running.values());
@@ -366,15 +406,13 @@ public final class Southbound implements AutoCloseable {
         }
         stopping.forEach(present -> {
             present.end();
-            present.thread().interrupt();
+            present.reconciler().interrupt();
         });
         long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
         for (Running present : stopping) { // an answer that has just come is still recorded
-            Uninterruptibles.joinUninterruptibly(
-                    present.thread(), Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+            present.reconciler().awaitStop(Duration.ofNanos(end - System.nanoTime()));
         }
         releases.close();
-        results.close();
-        reports.close();
+        shared.forEach(Supervised::close);
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
@@ -17,22 +18,27 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-final class StateReports implements AutoCloseable {
+final class StateReports implements Controller {
     private static final Logger log = LoggerFactory.getLogger(StateReports.class);
     private static final int BATCH_MAX = 500;
 
     private final Targets targets;
     private final InstantSource clock;
     private final BlockingQueue<List<Edit>> queue = new LinkedBlockingQueue<>(10_000);
-    private final Thread thread = Thread.ofVirtual().name("trimtab-states").unstarted(this::run);
 
     StateReports(Targets targets, InstantSource clock) {
         this.targets = targets;
         this.clock = clock;
     }
 
-    void start() {
-        thread.start();
+    @Override
+    public String name() {
+        return "target-states";
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
     }
 
     /** Shows the edits soon, after all that were given before. Waits while too many are not shown yet. */
@@ -44,17 +50,15 @@ final class StateReports implements AutoCloseable {
         }
     }
 
-    private void run() {
+    @Override
+    public void run(Context context) throws InterruptedException {
         List<List<Edit>> batch = new ArrayList<>();
-        try {
-            while (true) {
-                batch.add(queue.take());
-                queue.drainTo(batch, BATCH_MAX - 1);
-                show(batch);
-                batch.clear();
-            }
-        } catch (InterruptedException e) {
-            log.atDebug().log("the reports of targets are told to stop");
+        while (!context.isStopping()) {
+            batch.add(queue.take());
+            queue.drainTo(batch, BATCH_MAX - 1);
+            show(batch);
+            batch.clear();
+            context.succeeded();
         }
     }
 
@@ -68,10 +72,5 @@ final class StateReports implements AutoCloseable {
                 log.atError().setCause(e).log("the state of a target cannot be shown");
             }
         }
-    }
-
-    @Override
-    public void close() {
-        thread.interrupt();
     }
 }

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.ConfigStore;
@@ -47,6 +49,7 @@ class RetentionTest {
     private CheckpointFolder checkpoints = new CheckpointFolder(folder, TestKey.KEY);
     private TransactionService service = service();
     private Retention retention = retention();
+    private Supervised deleting;
 
     @BeforeEach
     void addTheShop() throws IOException {
@@ -57,7 +60,7 @@ class RetentionTest {
 
     @AfterEach
     void stop() {
-        retention.close();
+        deleting.close();
         service.close();
         store.close();
     }
@@ -137,7 +140,7 @@ class RetentionTest {
 
         priceUntil(() -> store.firstIndex() > 1);
 
-        retention.close();
+        deleting.close();
         assertThat(store.firstIndex()).isLessThanOrEqualTo(checkpoints.first()).isLessThan(store.lastIndex());
     }
 
@@ -145,7 +148,7 @@ class RetentionTest {
     void startWithoutCheckpointFailsWhenTheBeginningIsDeleted() throws IOException {
         commit(update(TargetId.SYSTEM, "/system/retention", "{\"transactions\":1}"));
         priceUntil(() -> store.firstIndex() > 1);
-        retention.close();
+        deleting.close();
         service.close();
         try (var files = Files.list(folder)) {
             for (Path file : files.toList()) {
@@ -172,7 +175,7 @@ class RetentionTest {
     }
 
     private void restart() throws IOException {
-        retention.close();
+        deleting.close();
         service.close();
         targets = new Targets(new ChangeFeed(1000));
         service = service();
@@ -183,7 +186,7 @@ class RetentionTest {
         checkpoints = new CheckpointFolder(folder, TestKey.KEY, 20);
         service.start(checkpoints, List::of);
         retention = retention();
-        retention.start(Duration.ofMillis(5));
+        deleting = new Supervisor().start(retention.controller(Duration.ofMillis(5)));
     }
 
     private Retention retention() {

@@ -3,6 +3,8 @@ package dev.trimtab.core.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.controller.Health;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.Command;
@@ -51,6 +53,7 @@ class DriftWatchTest {
 
     private final TestServer server = new TestServer(MODELS);
     private final List<FakeBackend> backends = new CopyOnWriteArrayList<>();
+    private final Supervisor supervisor = new Supervisor();
     private final Southbound southbound =
             new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "server-1");
 
@@ -68,7 +71,7 @@ class DriftWatchTest {
     void start() {
         southbound.onAdoption((target, present, operations) -> server.service()
                 .commit(new Command(TestServer.ADMIN, operations, "", "", Map.of(target, present), false)));
-        southbound.start();
+        southbound.start(supervisor);
     }
 
     @AfterEach
@@ -114,6 +117,22 @@ class DriftWatchTest {
         await().until(() ->
                 southbound.drift(LEAF).isPresent() && !southbound.drift(LEAF).equals(before));
         return southbound.drift(LEAF).orElseThrow().edits();
+    }
+
+    @Test
+    void aDriftCheckThatDiesIsReportedAndRestarted() throws InterruptedException {
+        addTheDevice("report");
+        compare();
+        backends.getLast().overflows = true;
+
+        assertThat(southbound.drift(LEAF)).isEmpty();
+        await().until(() -> supervisor.health() == Health.DEGRADED);
+
+        backends.getLast().overflows = false;
+        backends.getLast().configure("/ports/port[name=p1]/mtu", "9000");
+        assertThat(compare()).hasSize(1);
+        assertThat(supervisor.health()).isEqualTo(Health.UP);
+        assertThat(supervisor.status()).anyMatch(one -> one.name().equals("drift-check") && one.failures() > 0);
     }
 
     @Test

@@ -54,6 +54,9 @@ final class FakeBackend implements Backend {
     private final Map<String, String> own = new ConcurrentHashMap<>();
     private long session;
     private boolean closed;
+    /** Whether a read ends with an error that no caller expects. */
+    volatile boolean overflows;
+
     private volatile boolean concealed;
     private volatile boolean denies;
     private volatile boolean starting;
@@ -319,6 +322,9 @@ final class FakeBackend implements Backend {
     @Override
     public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
         checkCredentials();
+        if (overflows) {
+            throw new StackOverflowError();
+        }
         if (concealed) {
             throw new BackendRefusedException("it has no Get");
         }

@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.Revision;
@@ -24,16 +25,21 @@ class ResultsTest {
 
     private final ConfigStore store = ConfigStore.inMemory();
     private final Results results = new Results(store);
+    private Runnable stop = () -> {};
+
+    private void start() {
+        stop = new Supervisor().start(results)::close;
+    }
 
     @AfterEach
     void stop() {
-        results.close();
+        stop.run();
         store.close();
     }
 
     @Test
     void waitEndsWhenTheLastTargetHasAnsweredWhateverItAnswered() throws Exception {
-        results.start();
+        start();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<List<TargetResult>> waiting = clients.submit(() -> results.await(7, BOTH, LONG));
             results.add(List.of(answer(ONE, TargetResult.Status.APPLIED)));
@@ -45,7 +51,7 @@ class ResultsTest {
 
     @Test
     void atTheLimitThereIsWhatWasAnsweredUntilThen() throws Exception {
-        results.start();
+        start();
         results.add(List.of(answer(ONE, TargetResult.Status.APPLIED)));
         results.await(7, Map.of(ONE, new Revision(1)), LONG);
 
@@ -61,10 +67,10 @@ class ResultsTest {
 
     @Test
     void closeEndsEveryWait() throws Exception {
-        results.start();
+        start();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<List<TargetResult>> waiting = clients.submit(() -> results.await(7, BOTH, LONG));
-            results.close();
+            stop.run();
 
             assertThat(waiting.get()).isEmpty();
         }
@@ -73,9 +79,9 @@ class ResultsTest {
     @Test
     void orderlyStopRecordsWhatIsQueued() throws InterruptedException {
         results.add(List.of(answer(ONE, TargetResult.Status.APPLIED), answer(TWO, TargetResult.Status.REFUSED)));
-        results.start();
+        start();
 
-        results.close();
+        stop.run();
 
         assertThat(store.results(7)).hasSize(2);
     }
