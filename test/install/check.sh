@@ -67,6 +67,7 @@ check_server() {
     password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
     expect 'logged in' "$trimtab" login --server "$url" --user admin <<<"$password"
     expect . "$trimtab" set -t system '/system/targets/target[name=acme]' '{"model": "aether", "version": "2.1.0"}'
+    expect . "$trimtab" apply --yes -f workflow/library/slice-from-template.yaml
     expect slice-from-template TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on "$trimtab" workflows
     curl -fsS "$url/portal/" | grep '<script' >/dev/null || fail 'there is no portal'
     curl -fsS -u "admin:$password" "$url/api/v1/version" >"$work/version.json"
