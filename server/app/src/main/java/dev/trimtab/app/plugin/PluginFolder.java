@@ -7,7 +7,6 @@ import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
@@ -130,7 +129,7 @@ public final class PluginFolder implements Controller {
                 });
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the plugin folder " + folder + " cannot be read", e);
+            throw new Failure.FailedPrecondition("the plugin folder cannot be read: " + e).asException();
         }
         for (String name : Set.copyOf(seen.keySet())) {
             if (!present.contains(name)) {

@@ -110,6 +110,7 @@ final class RefusalsTest {
         "GET,    /api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci, 200, 404",
         "GET,    /api/v1/targets/acme/pick-list?path=/template[template-id=gold]/default-behavior, 404, 404",
         "GET,    /api/v1/targets/acme/url?path=/site,              200, 404",
+        "GET,    /api/v1/targets/acme/accounting,                  200, 404",
         "GET,    /api/v1/targets/acme/drift,                       200, 404",
         "GET,    /api/v1/targets/probe/drift,                      404, 404",
         "POST,   /api/v1/targets/acme/drift/correct,               403, 404",
