@@ -60,6 +60,7 @@ final class JqFunctions {
         define(all, scope, "_nwise", "range(0; [length, 1] | max; $n) as $i | .[$i:$i + $n]", "$n");
         define(all, scope, "todate", "todateiso8601");
         define(all, scope, "fromdate", "fromdateiso8601");
+        define(all, scope, "paths", "path(..) | select(length > 0)"); // the library's leaves out nulls
         define(all, scope, "isempty", "[first(stream)] == []", "stream");
         define(all, scope, "IN", ". as $value | isempty(stream | select(. == $value)) | not", "stream");
         define(all, scope, "IN", "isempty(select(source == stream)) | not", "source", "stream");

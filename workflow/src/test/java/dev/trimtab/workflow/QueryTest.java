@@ -99,6 +99,7 @@ class QueryTest {
         [IN(1, 2; 2, 3), IN(1; 2)]                                         => [true,false]
         [{id: 1, v: 2}, {id: "b"}] | INDEX(.id)                            => {"1":{"id":1,"v":2},"b":{"id":"b"}}
         INDEX(1, 2; . * 2)                                                 => {"2":1,"4":2}
+        {a: null, b: [false]} | [paths]                                    => [["a"],["b"],["b",0]]
         [isempty(empty), isempty(null), isempty(1, error("late"))]         => [true,false,false]
         "é1 b22" | [match("(?<d>\\\\d)+"; "g") | [.offset, .string, .captures[0].name]] => [[1,"1","d"],[4,"22","d"]]
         "a-b-c" | [sub("-"; "+"), gsub("(?<x>[a-z])"; "<\\(.x)>")]         => ["a+b-c","<a>-<b>-<c>"]

@@ -193,7 +193,8 @@ final class DriftWatch implements Controller {
     private Duration check() {
         known = false;
         List<TargetSnapshot> held = context.held().snapshots();
-        if (backend.session() == 0 || held.size() != 1 || !context.report().areSystemsInSync()) {
+        boolean isConfirmed = held.size() == 1 && context.held().confirmed().isPresent();
+        if (backend.session() == 0 || !isConfirmed || !context.report().areSystemsInSync()) {
             return SOON; // a change is on its way
         }
         TargetSnapshot given = held.getFirst();

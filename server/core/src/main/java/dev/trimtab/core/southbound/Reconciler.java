@@ -2,7 +2,7 @@ package dev.trimtab.core.southbound;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.southbound.BackendChange.Reminder;
+import dev.trimtab.core.southbound.ChangePlanner.Plan;
 import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -19,12 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,13 +44,14 @@ final class Reconciler implements Runnable {
     private final TargetId target;
     private final ModelId model;
     private final Targets targets;
-    private final ConnectionSettings connection;
+    private final boolean exclusive;
     /** Whether each new session gets all that is intended, whatever the backend has. */
     private final boolean corrects;
 
     private final Held held;
     private final LateSets lateSets;
     private final Backend backend;
+    private final ChangePlanner planner;
     private final Backlog backlog;
     private final Results results;
     private final StateReport report;
@@ -92,11 +90,12 @@ final class Reconciler implements Runnable {
         this.results = context.results();
         this.report = context.report();
         this.clock = context.clock();
-        this.connection = context.connection();
+        this.exclusive = context.connection().exclusive();
         this.corrects = context.connection().drift().policy() == Policy.CORRECT;
         this.held = context.held();
         this.lateSets = context.lateSets();
         this.backend = backend;
+        this.planner = new ChangePlanner(context, backend, term);
         this.backlog = backlog;
         this.term = term;
         this.onApplied = onApplied;
@@ -210,76 +209,23 @@ final class Reconciler implements Runnable {
         return 0;
     }
 
-    /**
-     * A change for the backend.
-     *
-     * @param leftBehind entries that it does not delete, because others have configured something in them
-     */
-    private record Plan(BackendChange change, List<Path> leftBehind) {}
-
     private Plan following(TargetSnapshot intended, Backlog.Waiting waiting)
             throws BackendRefusedException, BackendUnavailableException {
         TargetSnapshot from = requireNonNull(applied);
-        return difference(List.of(from), intended, touched(waiting, from));
+        return planner.difference(List.of(from), intended, touched(waiting, from));
     }
 
-    /** Compares configurations, since it is not known what changed, or what the backend has. */
     private Plan catchingUp(TargetSnapshot intended, Backlog.Waiting waiting, Instant now)
             throws BackendRefusedException, BackendUnavailableException {
-        List<TargetSnapshot> from = distinct(applied == null ? held.snapshots() : List.of(applied), lateSets.due(now));
         boolean hasBase = applied != null || (!corrects && held.confirmed().isPresent());
-        if (waiting.whole()
-                || !hasBase
-                || from.stream().anyMatch(one -> !one.model().equals(intended.model()))
-                || ((hasFailed || from.size() > 1) && isExclusiveAdapter())) { // it may have lost its files
-            return whole(intended);
-        }
-        return difference(
-                from,
-                intended,
-                from.stream()
-                        .flatMap(one -> Difference.paths(one, intended).stream())
-                        .toList());
+        return waiting.whole() || !hasBase
+                ? planner.whole(intended)
+                : planner.catchUp(applied == null ? held.snapshots() : List.of(applied), intended, hasFailed, now);
     }
 
-    private static List<TargetSnapshot> distinct(List<TargetSnapshot> some, List<TargetSnapshot> more) {
-        Map<Revision, TargetSnapshot> all = new TreeMap<>();
-        Stream.concat(some.stream(), more.stream()).forEach(one -> all.putIfAbsent(one.revision(), one));
-        return List.copyOf(all.values());
-    }
-
-    private Plan whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
-        if (!connection.exclusive()) {
-            return plan(Amendment.whole(distinct(held.snapshots(), lateSets.remembered()), intended, backend));
-        }
-        BackendChange change = Difference.whole(term, intended);
-        return new Plan(
-                isAdapter() ? change.with(Difference.reminder(term, intended, held.snapshots())) : change, List.of());
-    }
-
-    private Plan difference(List<TargetSnapshot> from, TargetSnapshot intended, List<Path> touched)
-            throws BackendRefusedException, BackendUnavailableException {
-        if (!connection.exclusive()) {
-            return plan(Amendment.between(from, intended, touched, backend));
-        }
-        BackendChange change = Difference.between(term, from, intended, touched);
-        if (!change.isEmpty() || hasRefused) {
-            change = isAdapter() ? change.with(Reminder.OF_DIFFERENCE) : Difference.forDevice(change, from, intended);
-        }
-        return new Plan(change, List.of());
-    }
-
-    private Plan plan(Amendment amendment) {
-        return new Plan(amendment.change(term), amendment.leftBehind());
-    }
-
-    /** An adapter would carry each part out as if it were the whole configuration, so it never gets parts. */
     private void set(TargetSnapshot intended, BackendChange change)
             throws BackendRefusedException, BackendUnavailableException {
-        ConnectionSettings.Messages messages = connection.messages();
-        List<BackendChange> parts = messages.sendInParts() && !isAdapter()
-                ? ChangeParts.of(change, intended.model(), messages.bytesMax())
-                : List.of(change);
+        List<BackendChange> parts = planner.parts(change, intended);
         for (int i = 0; i < parts.size(); i++) {
             try {
                 backend.set(parts.get(i));
@@ -345,15 +291,7 @@ final class Reconciler implements Runnable {
      * undone, although that leaves no difference to what it confirmed last: it gets an empty change.
      */
     private boolean keepsPartOfRefused() throws BackendUnavailableException {
-        return hasRefused && isAdapter();
-    }
-
-    private boolean isExclusiveAdapter() throws BackendUnavailableException {
-        return connection.exclusive() && isAdapter();
-    }
-
-    private boolean isAdapter() throws BackendUnavailableException {
-        return SystemsBehind.areToldWith(Observation.modules(backend));
+        return hasRefused && planner.isAdapter();
     }
 
     /**
@@ -364,7 +302,7 @@ final class Reconciler implements Runnable {
         if (change.reminder() != null) {
             return held.sendingToAdapter(intended);
         }
-        return (connection.exclusive() && corrects) ? held.isOurs() : held.sending(intended);
+        return (exclusive && corrects) ? held.isOurs() : held.sending(intended);
     }
 
     private long refused(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)

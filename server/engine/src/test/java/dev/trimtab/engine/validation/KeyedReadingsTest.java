@@ -8,7 +8,6 @@ import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Violation;
-import dev.trimtab.testing.Scale;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -23,7 +22,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 
 /** A rule that reads entries by key is evaluated again when one of them changes, however many it asks for. */
 class KeyedReadingsTest {
-    private static final int EDITS = Scale.of(600, 3000);
+    private static final int EDITS = 3000;
     private static final LoadedModel MODEL = Models.inline("""
             leaf-list wa { type uint8; } leaf-list wb { type boolean; } leaf-list wc { type enumeration { enum a; enum b; } }
             list z { key 'a b c'; leaf a { type uint8; } leaf b { type boolean; } leaf c { type enumeration { enum a; enum b; } }
