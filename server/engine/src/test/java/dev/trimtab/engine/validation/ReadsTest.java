@@ -9,7 +9,6 @@ import dev.trimtab.engine.xpath.XPath;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.engine.xpath.XSchemaBuilder;
 import dev.trimtab.engine.xpath.XTree;
-import dev.trimtab.testing.Scale;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +28,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 /** What an expression is said to read is all that it reads: where a change alters its value, it is evaluated again. */
 class ReadsTest {
     private static final int EXPRESSIONS = 150;
-    private static final int EDITS = Scale.of(150, 400);
+    private static final int EDITS = 400;
 
     /** A change that leaves fewer nodes is looked at and not kept, so that there is something to change. */
     private static final int SIZE_KEPT = 15;
