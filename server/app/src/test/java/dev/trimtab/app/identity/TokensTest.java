@@ -219,11 +219,11 @@ class TokensTest {
     @Test
     void settingsAreBounded() {
         new Tokens.Settings("i", "a", Duration.ofSeconds(1));
-        new Tokens.Settings("i", "a", Duration.ofDays(30));
+        new Tokens.Settings("i", "a", Duration.ofDays(365));
         assertThatIllegalArgumentException().isThrownBy(() -> new Tokens.Settings("i", "a", Duration.ofMillis(999)));
         assertThatIllegalArgumentException()
                 .isThrownBy(
-                        () -> new Tokens.Settings("i", "a", Duration.ofDays(30).plusMillis(1)));
+                        () -> new Tokens.Settings("i", "a", Duration.ofDays(365).plusMillis(1)));
         assertThatIllegalArgumentException().isThrownBy(() -> new Tokens.Settings("", "a", Duration.ofDays(1)));
         assertThatIllegalArgumentException().isThrownBy(() -> new Tokens.Settings("i", " ", Duration.ofDays(1)));
     }
