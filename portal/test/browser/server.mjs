@@ -65,7 +65,7 @@ export class Portal {
   async serve(more) {
     this.folder = mkdtempSync(join(tmpdir(), 'trimtab-portal-'));
     const settings = join(this.folder, 'server.properties');
-    writeFileSync(settings, `data = ${this.folder}/data\nplugins = ${this.folder}/plugins\ngnmi-port = 0\nrest-port = 0\n${more}`);
+    writeFileSync(settings, `data = ${this.folder}/data\nplugins = ${this.folder}/plugins\ngnmi-port = 0\n${/^rest-port/m.test(more ?? '') ? '' : 'rest-port = 0\n'}${more}`);
     this.server = spawn(process.env.TRIMTAB ?? join(home, 'trimtab'), ['up', '--config', settings], {
       stdio: ['ignore', 'pipe', 'inherit'],
       env: { ...process.env, TRIMTAB_JAVA_OPTIONS: '-XX:TieredStopAtLevel=1' }, // it lives too short for more
