@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.adapter.kit.Acceptances.Accepted;
 import dev.trimtab.proto.gnmi.SetRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
  * What one target accepted, on the disk. Each line has the term; the first then the configuration as RFC 7951 JSON, and the others a Set
  * in Base64. A line with nothing but a term changes no configuration. Not thread-safe.
  */
-final class AcceptedFile {
+final class AcceptedFile implements Acceptances.OfTarget {
     private final Path path;
     private final Journal journal;
 
@@ -23,18 +24,11 @@ final class AcceptedFile {
         this.journal = new Journal(path);
     }
 
-    /**
-     * What is in the file.
-     *
-     * @param json a configuration without defaults; empty if none had been accepted
-     * @param since what was accepted after it
-     */
-    record Accepted(Term term, String json, List<SetRequest> since) {}
-
-    Accepted read() throws IOException {
+    @Override
+    public Accepted read() throws IOException {
         List<String> lines = journal.read();
         if (lines.isEmpty()) {
-            return new Accepted(Term.NONE, "", List.of());
+            return new Accepted(Term.NONE, "", List.of(), false);
         }
         List<SetRequest> since = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -42,21 +36,18 @@ final class AcceptedFile {
                 since.add(SetRequest.parseFrom(Base64.getDecoder().decode(content(line))));
             }
         }
+        String first = content(lines.getFirst());
         String last = lines.getLast();
-        return new Accepted(Term.parse(last.substring(0, last.indexOf(' '))), content(lines.getFirst()), since);
+        return new Accepted(
+                Term.parse(last.substring(0, last.indexOf(' '))), first, since, !first.isEmpty() || !since.isEmpty());
     }
 
     private static String content(String line) {
         return line.substring(line.indexOf(' ') + 1);
     }
 
-    /**
-     * On the disk when it returns.
-     *
-     * @param request the default instance if only the term is new
-     * @param json the configuration after it, as in {@link Accepted}
-     */
-    void write(Term term, SetRequest request, Supplier<String> json) {
+    @Override
+    public void write(Term term, SetRequest request, Supplier<String> json) {
         byte[] change = request.toBuilder().clearExtension().build().toByteArray();
         try {
             journal.write(term + " " + Base64.getEncoder().encodeToString(change), () -> term + " " + json.get());
@@ -65,8 +56,8 @@ final class AcceptedFile {
         }
     }
 
-    /** Nothing may be written afterwards. */
-    void delete() {
+    @Override
+    public void delete() {
         try {
             Files.deleteIfExists(path);
         } catch (IOException e) {

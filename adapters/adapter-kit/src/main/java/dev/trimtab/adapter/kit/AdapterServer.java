@@ -47,7 +47,8 @@ public final class AdapterServer implements AutoCloseable {
      */
     public AdapterServer(AdapterSettings settings, LoadedModel model, Backend backend) throws IOException {
         this.backend = backend;
-        this.targets = new AdapterTargets(ServedModel.of(model), backend, settings);
+        this.targets = new AdapterTargets(
+                ServedModel.of(model), backend, new AcceptedFiles(settings.folder()), settings.targetsMax());
         var credentials = new Credentials(settings.credentials());
         var address = new InetSocketAddress(settings.address(), settings.port());
         if (!credentials.askCallers()

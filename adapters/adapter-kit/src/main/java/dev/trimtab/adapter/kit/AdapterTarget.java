@@ -24,7 +24,7 @@ final class AdapterTarget {
 
     private final TargetId id;
     private final TargetTree tree;
-    private final AcceptedFile file;
+    private final Acceptances.OfTarget file;
     private final Backend backend;
     private final ConfigurationWriter writer;
     /** Fair: a Set whose client has given it up must not overtake the one that came after it. */
@@ -34,10 +34,11 @@ final class AdapterTarget {
     /** Whether the files tell what was made for the target. Without an accepted configuration they may have been lost. */
     private boolean knowsItsPast;
 
+    private boolean hasConfiguration;
     private boolean isReminded;
     private boolean isReleased;
 
-    private AdapterTarget(TargetId id, TargetTree tree, AcceptedFile file, Backend backend, Term term) {
+    private AdapterTarget(TargetId id, TargetTree tree, Acceptances.OfTarget file, Backend backend, Term term) {
         this.id = id;
         this.tree = tree;
         this.file = file;
@@ -51,17 +52,18 @@ final class AdapterTarget {
      *
      * @param least the term with which a target of this name was released
      */
-    static AdapterTarget open(TargetId id, ServedModel served, AcceptedFile file, Backend backend, Term least)
+    static AdapterTarget open(TargetId id, ServedModel served, Acceptances.OfTarget file, Backend backend, Term least)
             throws IOException {
         var tree = new TargetTree(id, served);
-        AcceptedFile.Accepted accepted = file.read();
+        Acceptances.Accepted accepted = file.read();
         if (!accepted.json().isEmpty()) {
             tree.candidate(accepted.json()).commit();
         }
         accepted.since().forEach(request -> tree.candidate(request).commit());
         var target = new AdapterTarget(
                 id, tree, file, backend, accepted.term().compareTo(least) < 0 ? least : accepted.term());
-        target.knowsItsPast = !accepted.json().isEmpty() || !accepted.since().isEmpty();
+        target.knowsItsPast = accepted.knowsItsPast();
+        target.hasConfiguration = accepted.hasConfiguration();
         return target;
     }
 
@@ -103,15 +105,19 @@ final class AdapterTarget {
             if (claimed != null) {
                 fence(claimed);
             }
-            Optional<Reminder> reminder =
-                    knowsItsPast ? Optional.empty() : SetExtension.reminder(request.getExtensionList());
-            if (reminder.isPresent()) {
+            Optional<Reminder> reminder = SetExtension.reminder(request.getExtensionList());
+            if (!hasConfiguration && reminder.filter(Reminder::getDifference).isPresent()) {
+                throw new BackendUnavailableException(
+                        "the adapter has lost its files and needs the whole configuration");
+            }
+            if (!knowsItsPast && reminder.isPresent()) {
                 remember(request, reminder.get());
             }
             TargetTree.Candidate candidate = tree.candidate(request);
             backend.apply(id, writer.write(candidate.root()));
             file.write(term, request, candidate::json);
             candidate.commit();
+            hasConfiguration = true;
             knowsItsPast = true;
             log.atInfo().addKeyValue("target", id).addKeyValue("term", term).log("configuration accepted");
         } finally {
@@ -149,14 +155,12 @@ final class AdapterTarget {
     }
 
     /** Only the first reminder counts: what later ones add was sent to this very process. Source: ADR 37. */
-    private void remember(SetRequest request, Reminder reminder) throws BackendUnavailableException {
-        if (reminder.getDifference()) {
-            throw new BackendUnavailableException("the adapter has lost its files and needs the whole configuration");
-        }
+    private void remember(SetRequest request, Reminder reminder) {
         if (reminder.getEarlierCount() == 0) { // a new target: it begins with an empty configuration
             file.write(
                     term, SetRequest.newBuilder().setPrefix(request.getPrefix()).build(), tree::json);
             knowsItsPast = true;
+            hasConfiguration = true;
         } else if (!isReminded) {
             backend.remind(id, earlier(request, reminder));
             isReminded = true;

@@ -5,8 +5,6 @@ import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,12 +20,9 @@ import java.util.function.Consumer;
  * adapter that insisted on a list of its own would only have to be told twice. Thread-safe.
  */
 final class AdapterTargets {
-    private static final String SUFFIX = ".accepted";
-
     private final ServedModel served;
     private final Backend backend;
-    private final Path folder;
-    private final Format1Files format1;
+    private final Acceptances acceptances;
     private final int targetsMax;
     private final Map<TargetId, AdapterTarget> targets = new TreeMap<>();
     private final Set<Consumer<TargetId>> listeners = new CopyOnWriteArraySet<>();
@@ -35,12 +30,11 @@ final class AdapterTargets {
     /** The last terms of released targets, the oldest first: a late Set of their master must not begin them again. */
     private final SequencedMap<TargetId, Term> released = new LinkedHashMap<>();
 
-    AdapterTargets(ServedModel served, Backend backend, AdapterSettings settings) {
+    AdapterTargets(ServedModel served, Backend backend, Acceptances acceptances, int targetsMax) {
         this.served = served;
         this.backend = backend;
-        this.folder = settings.folder().resolve("targets");
-        this.format1 = new Format1Files(settings.folder());
-        this.targetsMax = settings.targetsMax();
+        this.acceptances = acceptances;
+        this.targetsMax = targetsMax;
     }
 
     /** Asks to be told which target's configuration or state changed, until the answer is run. The listener returns at once. */
@@ -55,14 +49,8 @@ final class AdapterTargets {
 
     /** Reads what the last run accepted, and tells the backend. */
     synchronized void resume() throws IOException {
-        Files.createDirectories(folder);
-        try (var files = Files.list(folder)) {
-            for (Path file :
-                    files.filter(one -> one.toString().endsWith(SUFFIX)).toList()) {
-                format1.migrateAccepted(file);
-                String name = file.getFileName().toString();
-                open(new TargetId(name.substring(0, name.length() - SUFFIX.length())));
-            }
+        for (TargetId id : acceptances.targets()) {
+            open(id);
         }
         Map<TargetId, Configuration> accepted = new TreeMap<>();
         targets.forEach((id, target) -> accepted.put(id, target.configuration()));
@@ -111,8 +99,8 @@ final class AdapterTargets {
     }
 
     private AdapterTarget open(TargetId id) throws IOException {
-        var file = new AcceptedFile(folder.resolve(id.value() + SUFFIX));
-        AdapterTarget target = AdapterTarget.open(id, served, file, backend, released.getOrDefault(id, Term.NONE));
+        AdapterTarget target =
+                AdapterTarget.open(id, served, acceptances.of(id), backend, released.getOrDefault(id, Term.NONE));
         targets.put(id, target);
         return target;
     }

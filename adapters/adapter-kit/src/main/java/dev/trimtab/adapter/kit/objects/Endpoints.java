@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -19,11 +20,13 @@ final class Endpoints {
     private final URI system;
     private final Ledgers ledgers;
     private final Driver driver;
+    private final AllowedHosts hosts;
 
-    Endpoints(URI system, Ledgers ledgers, Driver driver) {
+    Endpoints(URI system, Ledgers ledgers, Driver driver, AllowedHosts hosts) {
         this.system = system;
         this.ledgers = ledgers;
         this.driver = driver;
+        this.hosts = hosts;
     }
 
     /** What is done at each endpoint. */
@@ -34,8 +37,11 @@ final class Endpoints {
 
     /** Makes them hold exactly these objects of a target; answers whether the system itself had to be told anything. */
     boolean drive(TargetId target, List<WantedObject> wanted) throws BackendException {
+        Set<URI> behind = behind(target, wanted);
+        require(target, List.of(system));
+        require(target, behind);
         boolean isTold = driver.drive(target, system, wanted); // without the system what is behind it needs nothing
-        atEach(behind(target, wanted), endpoint -> driver.drive(target, endpoint, wanted));
+        atEach(behind, endpoint -> driver.drive(target, endpoint, wanted));
         return isTold;
     }
 
@@ -45,6 +51,7 @@ final class Endpoints {
         ledger.tidy();
         Set<URI> late = new TreeSet<>();
         ledger.gone(system).forEach(key -> late.add(key.endpoint()));
+        require(target, late);
         atEach(late, endpoint -> driver.findLate(target, endpoint));
     }
 
@@ -57,6 +64,7 @@ final class Endpoints {
     void repair(TargetId target, Supplier<List<WantedObject>> wanted, Runnable pause) throws BackendException {
         List<URI> all = new ArrayList<>(List.of(system));
         all.addAll(behind(target, wanted.get()));
+        require(target, all);
         atEach(all, endpoint -> {
             driver.compare(target, endpoint, pause);
             driver.drive(target, endpoint, wanted.get());
@@ -65,6 +73,13 @@ final class Endpoints {
                 driver.drive(target, system, wanted.get());
             }
         });
+    }
+
+    /** @throws BackendRefusedException when the target may not use one of them */
+    void require(TargetId target, Collection<URI> endpoints) throws BackendRefusedException {
+        for (URI endpoint : endpoints) {
+            hosts.require(target, endpoint);
+        }
     }
 
     private Set<URI> behind(TargetId target, List<WantedObject> wanted) {

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which objects the adapter made for one target, and what their systems accepted: a file, so that a restarted adapter knows what is its own
@@ -32,16 +33,16 @@ import java.util.stream.Collectors;
  * <p><i>Present</i> is what is at a system, <i>gone</i> what may only still arrive there, and <i>known</i> is both. Thread-safe.
  */
 final class Ledger {
-    private final LedgerFile file;
+    private final LedgerStore store;
     private final InstantSource clock;
     private final NavigableMap<ObjectKey, LedgerEntry> entries;
     private final Set<ObjectKey> unsaved = new HashSet<>();
 
     /** Reads the ledger of an earlier run, if there was one. */
-    Ledger(LedgerFile file, InstantSource clock) throws IOException {
-        this.file = file;
+    Ledger(LedgerStore store, InstantSource clock) throws IOException {
+        this.store = store;
         this.clock = clock;
-        this.entries = file.read();
+        this.entries = store.read();
     }
 
     /** Everything that the adapter has sent and that may be at a system, or may still arrive there. */
@@ -160,6 +161,18 @@ final class Ledger {
         unsaved.add(object.key());
     }
 
+    /**
+     * An entry from a backup has been compared with its system. In memory until {@link #save}.
+     *
+     * @param entry null if the object is not the adapter's any more
+     */
+    synchronized void noteVerified(ObjectKey key, @Nullable LedgerEntry entry) {
+        if (entry != null) {
+            entries.putIfAbsent(key, entry);
+        }
+        unsaved.add(key);
+    }
+
     /** The system accepted a claimed object. In memory until {@link #save}. */
     synchronized void noteAccepted(WantedObject object) {
         change(object.key(), entry -> entry.accepted(object.body(), clock.instant()));
@@ -263,7 +276,7 @@ final class Ledger {
             return;
         }
         try {
-            file.write(entries, unsaved);
+            store.write(entries, unsaved);
             unsaved.clear();
         } catch (IOException e) {
             throw new UncheckedIOException("the ledger cannot be written", e);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,46 +13,55 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The ledgers of all targets. An object of a system belongs to one target only. Thread-safe. */
 final class Ledgers {
     private static final String SUFFIX = ".ledger";
 
-    private final Path folder;
-    private final Collection<ObjectKind> kinds;
+    private final Function<TargetId, LedgerStore> stores;
     private final InstantSource clock;
     private final Map<TargetId, Ledger> ledgers = new ConcurrentSkipListMap<>();
     private final NavigableMap<ObjectKey, TargetId> owners = new ConcurrentSkipListMap<>();
 
-    private Ledgers(Path folder, Collection<ObjectKind> kinds, InstantSource clock) {
-        this.folder = folder;
-        this.kinds = List.copyOf(kinds);
+    private Ledgers(List<TargetId> targets, Function<TargetId, LedgerStore> stores, InstantSource clock)
+            throws IOException {
+        this.stores = stores;
         this.clock = clock;
+        for (TargetId target : targets) {
+            var ledger = new Ledger(stores.apply(target), clock);
+            ledgers.put(target, ledger);
+            ledger.known().forEach(key -> owners.put(key, target));
+        }
     }
 
     static Ledgers open(Path folder, Collection<ObjectKind> kinds, InstantSource clock) throws IOException {
         Files.createDirectories(folder);
-        var all = new Ledgers(folder, kinds, clock);
+        List<TargetId> targets = new ArrayList<>();
         try (var files = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
             for (Path file : files) {
                 String name = file.getFileName().toString();
-                var target = new TargetId(name.substring(0, name.length() - SUFFIX.length()));
-                Ledger ledger = all.open(file);
-                all.ledgers.put(target, ledger);
-                ledger.known().forEach(key -> all.owners.put(key, target));
+                targets.add(new TargetId(name.substring(0, name.length() - SUFFIX.length())));
             }
         }
-        return all;
+        return new Ledgers(targets, target -> new LedgerFile(folder.resolve(target + SUFFIX), kinds), clock);
     }
 
-    private Ledger open(Path file) throws IOException {
-        return new Ledger(new LedgerFile(file, kinds), clock);
+    static Ledgers open(Storage storage, Collection<ObjectKind> kinds, InstantSource clock) throws IOException {
+        return new Ledgers(StoredLedger.targets(storage), target -> new StoredLedger(storage, target, kinds), clock);
+    }
+
+    /** See {@link LedgerStore#restored}. */
+    Map<ObjectKey, LedgerEntry> restored(TargetId target) throws IOException {
+        return stores.apply(target).restored();
     }
 
     /** The targets that have or had something somewhere. */
@@ -62,7 +72,7 @@ final class Ledgers {
     Ledger of(TargetId target) {
         return ledgers.computeIfAbsent(target, _ -> {
             try {
-                return open(folder.resolve(target + SUFFIX));
+                return new Ledger(stores.apply(target), clock);
             } catch (IOException e) {
                 throw new UncheckedIOException("the ledger of " + target + " cannot be read", e);
             }
@@ -101,6 +111,16 @@ final class Ledgers {
             owners.put(object.key(), target);
             of(target).recover(object, isThere);
         }
+    }
+
+    /** See {@link Ledger#noteVerified}; what another target has claimed meanwhile is that target's. */
+    synchronized void verified(TargetId target, ObjectKey key, @Nullable LedgerEntry entry) {
+        TargetId owner = owners.get(key);
+        boolean isOwn = entry != null && (owner == null || !of(owner).knows(key));
+        if (isOwn) {
+            owners.put(key, target);
+        }
+        of(target).noteVerified(key, isOwn ? entry : null);
     }
 
     /** What the systems have accepted of a target, and of the others. */

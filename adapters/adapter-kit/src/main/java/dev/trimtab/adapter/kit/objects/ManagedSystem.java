@@ -49,15 +49,16 @@ final class ManagedSystem implements AutoCloseable {
             ObjectsSettings settings,
             SystemClient client,
             Ledgers ledgers,
-            SystemsHealth health) {
+            SystemsHealth health,
+            AllowedHosts hosts) {
         this.address = address;
         this.isForgotten = isForgotten;
         this.settleTime = settings.settleTime();
         this.client = client;
         this.ledgers = ledgers;
         this.health = health;
-        this.endpoints =
-                new Endpoints(address, ledgers, new Driver(address, client, ledgers, settings.repeatAfter(), clock));
+        this.endpoints = new Endpoints(
+                address, ledgers, new Driver(address, client, ledgers, settings.repeatAfter(), clock), hosts);
     }
 
     /** Makes the system and what is behind it hold exactly these objects of a target. */
@@ -100,6 +101,7 @@ final class ManagedSystem implements AutoCloseable {
     void recover(TargetId target, Recovery recovery, boolean isNeeded) throws BackendException {
         lock.lock();
         try {
+            endpoints.require(target, recovery.endpoints());
             recovery.find(target, client, ledgers);
             health.checked(target, address, null);
         } catch (BackendException e) {
@@ -108,6 +110,7 @@ final class ManagedSystem implements AutoCloseable {
                 throw e;
             }
             giveUp(target, e);
+            recovery.discard(ledgers.of(target));
         } finally {
             saveAndUnlock(ledgers.of(target));
         }
@@ -178,7 +181,7 @@ final class ManagedSystem implements AutoCloseable {
     private BackendUnavailableException forgettable(BackendException e) {
         String reason =
                 e.reason() + "; nothing needs this system any more: if it is gone for good, start the adapter with"
-                        + " --forget " + address;
+                        + " --forget " + address + ", or name it in the adapter's setting 'forget'";
         return e instanceof BackendUnavailableException silent && silent.isSilence()
                 ? new BackendUnavailableException(reason, e)
                 : new BackendUnavailableException(reason);

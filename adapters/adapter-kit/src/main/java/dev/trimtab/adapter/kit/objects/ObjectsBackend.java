@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -42,6 +43,7 @@ public final class ObjectsBackend implements Backend {
     private final ObjectsSettings settings;
     private final Set<URI> forgotten;
     private final Ledgers ledgers;
+    private final AllowedHosts hosts;
     private final Map<URI, Watched> systems = new ConcurrentSkipListMap<>();
     private final Map<TargetId, Translator> translators = new ConcurrentHashMap<>();
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
@@ -83,11 +85,60 @@ public final class ObjectsBackend implements Backend {
     public ObjectsBackend(
             Translation translation, SystemClient client, ObjectsSettings settings, Path folder, Set<URI> forgotten)
             throws IOException {
+        this(
+                translation,
+                client,
+                settings,
+                Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
+                forgotten,
+                AllowedHosts.ALL);
+    }
+
+    /**
+     * A backend inside the server: its ledgers are in the context's storage, and it calls only the hosts that a target may use.
+     *
+     * @param client is closed with the backend
+     */
+    public ObjectsBackend(
+            Translation translation, SystemClient client, ObjectsSettings settings, AdapterContext context)
+            throws IOException {
+        this(translation, client, settings, context, Set.of());
+    }
+
+    /** The same, with systems that are gone for good, so that nothing has to be deleted there. */
+    public ObjectsBackend(
+            Translation translation,
+            SystemClient client,
+            ObjectsSettings settings,
+            AdapterContext context,
+            Set<URI> forgotten)
+            throws IOException {
+        this(
+                translation,
+                client,
+                settings,
+                Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
+                forgotten,
+                AllowedHosts.of(context));
+    }
+
+    private ObjectsBackend(
+            Translation translation,
+            SystemClient client,
+            ObjectsSettings settings,
+            Ledgers ledgers,
+            Set<URI> forgotten,
+            AllowedHosts hosts)
+            throws IOException {
         this.translation = translation;
         this.client = client;
         this.settings = settings;
         this.forgotten = Set.copyOf(forgotten);
-        this.ledgers = Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC());
+        this.ledgers = ledgers;
+        this.hosts = hosts;
+        for (TargetId target : ledgers.targets()) {
+            recoveries.put(target, Recovery.of(ledgers.restored(target)));
+        }
     }
 
     @Override
@@ -133,6 +184,8 @@ public final class ObjectsBackend implements Backend {
         concerned.forEach(address -> watched(address).system.release(target));
         translators.remove(target);
         configurations.remove(target);
+        recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));
+        ledgers.of(target).save();
         recoveries.remove(target);
         failed.remove(target);
         health.retain(target, Set.of());
@@ -140,7 +193,8 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public void remind(TargetId target, List<Configuration> earlier) {
-        recoveries.put(target, Recovery.of(earlier, translation));
+        Recovery.of(earlier, translation)
+                .forEach(recoveries.computeIfAbsent(target, _ -> new TreeMap<>())::putIfAbsent);
     }
 
     /**
@@ -205,7 +259,8 @@ public final class ObjectsBackend implements Backend {
 
     private synchronized Watched watched(URI address) {
         return systems.computeIfAbsent(address, _ -> {
-            var system = new ManagedSystem(address, forgotten.contains(address), settings, client, ledgers, health);
+            var system =
+                    new ManagedSystem(address, forgotten.contains(address), settings, client, ledgers, health, hosts);
             var watched = new Watched(system, settings, this::check);
             if (isResumed) {
                 watched.watch.start();
@@ -218,13 +273,22 @@ public final class ObjectsBackend implements Backend {
     private void check(Watched watched) {
         watched.system.check();
         Set<TargetId> targets = watched.system.targets();
-        if (targets.isEmpty()) {
+        if (targets.stream().noneMatch(target -> mayUse(target, watched.system.address()))) {
             return;
         }
         JsonNode report = report(watched.system.address());
         if (!report.equals(watched.report)) {
             watched.report = report;
             targets.forEach(onStateChange);
+        }
+    }
+
+    private boolean mayUse(TargetId target, URI system) {
+        try {
+            hosts.require(target, system);
+            return true;
+        } catch (BackendRefusedException e) {
+            return false;
         }
     }
 

@@ -9,18 +9,61 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds at one system what the adapter made for a target before it lost its files: the objects that are as one of the earlier
- * configurations wanted them. What has such a name and another content is somebody else's. Not thread-safe. Source: ADR 37.
+ * configurations wanted them. What has such a name and another content is somebody else's. After a restore it verifies
+ * the entries of the ledger in the same way. Not thread-safe. Source: ADR 37.
  */
 final class Recovery {
     /** What each object may have been sent as, the newest first. */
     private final Map<ObjectKey, SequencedSet<WantedObject>> versions = new TreeMap<>();
 
+    private final Map<ObjectKey, LedgerEntry> restored = new TreeMap<>();
+
     private Recovery() {}
+
+    /** What to verify at each system of the entries that came from a backup. */
+    static Map<URI, Recovery> of(Map<ObjectKey, LedgerEntry> restored) {
+        Map<URI, Recovery> systems = new TreeMap<>();
+        restored.forEach((key, entry) -> systems.computeIfAbsent(entry.system(), _ -> new Recovery())
+                .restored
+                .put(key, entry));
+        return systems;
+    }
+
+    /** The addresses that {@link #find} asks. */
+    Set<URI> endpoints() {
+        return readable().keySet();
+    }
+
+    private Map<URI, List<ObjectKey>> readable() {
+        return Stream.concat(versions.keySet().stream(), restored.keySet().stream())
+                .filter(key -> key.kind().isReadable())
+                .collect(Collectors.groupingBy(ObjectKey::endpoint));
+    }
+
+    /** Drops what was to be verified: the target or the system is gone. */
+    void discard(Ledger ledger) {
+        restored.keySet().forEach(key -> ledger.noteVerified(key, null));
+    }
+
+    /** What is believed of an entry from a backup; null if its object is missing, or has been changed since. */
+    private static @Nullable LedgerEntry verified(
+            ObjectKey key, LedgerEntry entry, @Nullable JsonNode present, SystemClient client) {
+        if (!key.kind().isReadable()) {
+            return entry.doubted();
+        }
+        boolean isAsWritten = present != null
+                && Stream.of(entry.accepted(), entry.settled())
+                        .anyMatch(body -> body != null && client.isHeld(body, present));
+        return isAsWritten ? entry : null;
+    }
 
     /**
      * What to look for at each system.
@@ -47,11 +90,10 @@ final class Recovery {
     /** Takes what is found into the target's ledger, and changes nothing at the system. A second call is harmless. */
     void find(TargetId target, SystemClient client, Ledgers ledgers) throws BackendException {
         Map<ObjectKey, JsonNode> held = new TreeMap<>();
-        Map<URI, List<ObjectKey>> endpoints =
-                versions.keySet().stream().collect(Collectors.groupingBy(ObjectKey::endpoint));
-        for (var endpoint : endpoints.entrySet()) {
+        for (var endpoint : readable().entrySet()) {
             held.putAll(client.read(endpoint.getKey(), endpoint.getValue()));
         }
+        restored.forEach((key, entry) -> ledgers.verified(target, key, verified(key, entry, held.get(key), client)));
         versions.forEach((key, sent) -> {
             JsonNode present = held.get(key);
             if (present == null) {

@@ -1,0 +1,29 @@
+package dev.trimtab.adapter.kit;
+
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.TargetId;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** What the server gives to an {@link Adapter} that runs inside it. */
+public interface AdapterContext {
+    /** The target's model, with the module {@code trimtab-adapter} beside it. */
+    LoadedModel model();
+
+    /** The backend's {@code option} list. An adapter refuses the names that it does not know. */
+    Map<String, String> options();
+
+    /** The server's settings below {@code adapters.NAME}. An adapter refuses the names that it does not know. */
+    Map<String, String> settings();
+
+    /** What the target may use. A {@linkplain Adapter#isShared shared} adapter has no target of its own, and may use nothing here. */
+    Access access();
+
+    /** What one of the adapter's targets may use at present. */
+    Access access(TargetId target);
+
+    Storage storage();
+
+    /** A folder of the backend's own that may be lost at any time. It is neither encrypted nor backed up. */
+    Path cacheFolder();
+}

@@ -1,0 +1,39 @@
+package dev.trimtab.adapter.kit;
+
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.grpc.GrpcServers;
+import io.grpc.ServerServiceDefinition;
+import java.io.IOException;
+import java.time.Clock;
+
+/** The gNMI service of an adapter that runs inside the server. It keeps the contract of {@link AdapterServer}. */
+public final class EmbeddedAdapter implements AutoCloseable {
+    /** The server bounds its targets and transactions itself. */
+    private static final int UNBOUNDED = Integer.MAX_VALUE;
+
+    private final Backend backend;
+    private final AdapterService service;
+
+    /** Starts the adapter's backend. */
+    public EmbeddedAdapter(Adapter adapter, AdapterContext context) throws IOException {
+        this.backend = adapter.start(context);
+        var targets = new AdapterTargets(
+                ServedModel.of(context.model()), backend, new AcceptedMarks(context.storage()), UNBOUNDED);
+        this.service = new AdapterService(context.model(), targets, UNBOUNDED, Clock.systemUTC());
+        try {
+            targets.resume();
+        } catch (IOException | RuntimeException e) {
+            backend.close();
+            throw e;
+        }
+    }
+
+    public ServerServiceDefinition service() {
+        return GrpcServers.service(service);
+    }
+
+    @Override
+    public void close() {
+        backend.close();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.LedgerEntry.Borrowed;
+import dev.trimtab.model.Path;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The entries of a ledger as JSON. */
+final class LedgerJson {
+    private final String name;
+    private final Map<String, ObjectKind> kinds;
+
+    /** @param name of the ledger, for messages */
+    LedgerJson(String name, Collection<ObjectKind> kinds) {
+        this.name = name;
+        this.kinds = kinds.stream().collect(Collectors.toMap(ObjectKind::name, kind -> kind));
+    }
+
+    /** An object with its entry; its key alone if it has none. */
+    static ObjectNode of(ObjectKey key, @Nullable LedgerEntry entry) {
+        ObjectNode object = JsonNodeFactory.instance
+                .objectNode()
+                .put("kind", key.kind().name())
+                .put("endpoint", key.endpoint().toString())
+                .put("name", key.name());
+        if (entry != null) {
+            describe(entry, object);
+        }
+        return object;
+    }
+
+    private static void describe(LedgerEntry entry, ObjectNode object) {
+        object.put("system", entry.system().toString())
+                .put("origin", entry.origin().toString())
+                .<ObjectNode>set("accepted", entry.accepted())
+                .set("settled", entry.settled());
+        Borrowed borrowed = entry.borrowed();
+        if (borrowed != null) {
+            object.putObject("borrowed")
+                    .<ObjectNode>set("found", borrowed.found())
+                    .putArray("sent")
+                    .addAll(borrowed.sent());
+        }
+        if (entry.isGone()) {
+            object.put("gone", true);
+        }
+        Requests requests = entry.requests();
+        if (!requests.equals(Requests.ANSWERED)) {
+            Instant lateUntil = requests.isUnderWay() ? Instant.MAX : requests.lateUntil();
+            object.put("late-until", lateUntil.toString());
+        }
+    }
+
+    ObjectKey key(JsonNode object) throws IOException {
+        String kindName = object.path("kind").asText();
+        ObjectKind kind = kinds.get(kindName);
+        if (kind == null) {
+            throw new IOException(
+                    name + " has objects of the kind '" + kindName + "', which the adapter does not know");
+        }
+        return new ObjectKey(
+                kind,
+                URI.create(object.path("endpoint").asText()),
+                object.path("name").asText());
+    }
+
+    static LedgerEntry entry(JsonNode object) {
+        ObjectNode found = body(object.at("/borrowed/found"));
+        List<ObjectNode> sent = new ArrayList<>();
+        object.at("/borrowed/sent").forEach(one -> sent.add((ObjectNode) one));
+        return new LedgerEntry(
+                URI.create(object.path("system").asText()),
+                Path.parse(object.path("origin").asText()),
+                body(object.path("accepted")),
+                body(object.path("settled")),
+                found == null ? null : new Borrowed(found, List.copyOf(sent)),
+                object.path("gone").asBoolean(),
+                object.has("late-until")
+                        ? new Requests(
+                                false, Instant.parse(object.path("late-until").asText()))
+                        : Requests.ANSWERED);
+    }
+
+    private static @Nullable ObjectNode body(JsonNode member) {
+        return member instanceof ObjectNode body ? body : null;
+    }
+}
