@@ -23,6 +23,7 @@
     <module>model-plugins/plugin-host</module>
     <module>model-plugins/aether-2.0</module>
     <module>model-plugins/aether-2.1</module>
+    <module>model-plugins/provisioning</module>
     <module>server/engine</module>
     <module>server/core</module>
     <module>api-gen</module>
@@ -203,6 +204,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-aether-2.1</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-provisioning</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-provisioning</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-portal</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -88,6 +88,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-provisioning</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
@@ -98,4 +103,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>${project.basedir}/../../yang/constraints/1.0.0</directory>
+        <targetPath>yang/constraints/1.0.0</targetPath>
+        <includes>
+          <include>*.yang</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

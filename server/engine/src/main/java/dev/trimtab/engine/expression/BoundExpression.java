@@ -1,8 +1,8 @@
 package dev.trimtab.engine.expression;
 
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QNameModule;
-import org.opendaylight.yangtools.yang.common.YangNamespaceContext;
 import org.opendaylight.yangtools.yang.common.YangVersion;
 import org.opendaylight.yangtools.yang.xpath.api.YangExpr;
 import org.opendaylight.yangtools.yang.xpath.api.YangLiteralExpr;
@@ -18,11 +18,17 @@ import org.opendaylight.yangtools.yang.xpath.api.YangXPathMathMode;
 public final class BoundExpression implements YangXPathExpression.QualifiedBound {
     private final String text;
     private final Expression root;
-    private final YangNamespaceContext prefixes;
+    private final Function<String, @Nullable QNameModule> prefixes;
 
-    BoundExpression(String text, Expression root, YangNamespaceContext prefixes) {
+    /**
+     * Parses an expression.
+     *
+     * @param prefixes the module that a prefix stands for; null for a prefix that is not known
+     * @throws XPathSyntaxException for a text that is no expression
+     */
+    public BoundExpression(String text, Function<String, @Nullable QNameModule> prefixes) {
         this.text = text;
-        this.root = root;
+        this.root = XPathParser.parse(text, prefixes);
         this.prefixes = prefixes;
     }
 
@@ -37,7 +43,7 @@ public final class BoundExpression implements YangXPathExpression.QualifiedBound
 
     /** The module that a prefix stands for where the statement is written; null for a prefix that is not known there. */
     public @Nullable QNameModule module(String prefix) {
-        return prefixes.namespaceForPrefix(prefix);
+        return prefixes.apply(prefix);
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class BoundExpressionFactory implements YangXPathParserFactory {
 
     private static BoundExpression parse(String text, YangNamespaceContext prefixes) throws XPathExpressionException {
         try {
-            return new BoundExpression(text, XPathParser.parse(text, prefixes::namespaceForPrefix), prefixes);
+            return new BoundExpression(text, prefixes::namespaceForPrefix);
         } catch (XPathSyntaxException e) {
             throw new XPathExpressionException("'" + text + "': " + e.getMessage());
         }

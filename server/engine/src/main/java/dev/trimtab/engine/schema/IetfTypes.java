@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The type modules of RFC 6991. They come with the program, for models that import them and do not bring their own. */
+/** The type modules of RFC 6991, and {@code trimtab-constraints}. They come with the program, for models that import them and do not bring their own. */
 final class IetfTypes {
     private static final List<String> MODULES = List.of("ietf-inet-types", "ietf-yang-types");
     private static final String REVISION = "2013-07-15";
@@ -17,11 +17,16 @@ final class IetfTypes {
     static ModelDescription addTo(ModelDescription model) {
         List<YangSource> sources = new ArrayList<>(model.sources());
         for (String module : MODULES) {
-            if (has(model, "import", module) && !hasFile(model, module) && !has(model, "module", module)) {
+            if (lacks(model, module)) {
                 sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
                         .imported("META-INF/yang", module + "@" + REVISION)
                         .sources());
             }
+        }
+        if (lacks(model, ConstraintStatement.MODULE)) {
+            sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
+                    .imported("yang/constraints/1.0.0", ConstraintStatement.MODULE)
+                    .sources());
         }
         return sources.size() == model.sources().size()
                 ? model
@@ -32,6 +37,10 @@ final class IetfTypes {
                         model.features(),
                         model.xpathExtensions(),
                         model.preferredModules());
+    }
+
+    private static boolean lacks(ModelDescription model, String module) {
+        return has(model, "import", module) && !hasFile(model, module) && !has(model, "module", module);
     }
 
     private static boolean hasFile(ModelDescription model, String module) {

@@ -70,7 +70,7 @@ final class KeyedReadings {
     }
 
     /** One text is itself; several are a list; the instance of the pivot is among them where there may be several. */
-    private static Object key(List<String> texts, XNode node, XSchema pivot) {
+    static Object key(List<String> texts, XNode node, XSchema pivot) {
         Object around = Address.of(Objects.requireNonNull(node.ancestor(pivot)));
         if (around.equals(Address.ONLY)) {
             return texts.size() == 1 ? texts.getFirst() : texts;

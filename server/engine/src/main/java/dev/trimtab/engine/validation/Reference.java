@@ -50,8 +50,9 @@ record Reference(
             return new Reference("leafref", (context, _) -> target.holds(context), readings, List.of(), false, wrong);
         }
         Place leaf = leaves.getFirst();
-        KeyIndex byValue = KeyIndex.of(node, Reading.of(compiler.existence(node)), context -> List.of(context.text()));
-        var lookup = new ContextLookup(byValue, leaf.schema(), each -> List.of(each.text()));
+        KeyIndex.Keys valueInScope = each -> List.of(KeyedReadings.key(List.of(each.text()), each, leaf.pivot()));
+        KeyIndex byValue = KeyIndex.of(node, Reading.of(compiler.existence(node)), valueInScope);
+        var lookup = new ContextLookup(byValue, leaf.schema(), valueInScope);
         List<Reading> readings = places.stream()
                 .map(place -> new Reading(place, Change.REMOVING, lookup))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.validation;
 
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.model.Path;
@@ -37,6 +38,11 @@ final class Report {
     /** Reports {@code node}, with its value if it is a leaf. */
     void add(XNode node, String rule, String message, @Nullable String appTag) {
         add(Paths.of(node), rule, isShown(node) ? node.text() : null, message, appTag);
+    }
+
+    /** A leaf's value for a message. */
+    static String shown(XNode leaf) {
+        return isShown(leaf) ? leaf.text() : Mask.TEXT;
     }
 
     private static boolean isShown(XNode node) {

@@ -1,10 +1,13 @@
 package dev.trimtab.engine.validation;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.model.XPathExtension;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 
@@ -13,6 +16,7 @@ final class RuleCompiler {
     private final XPathCompiler xpaths;
     private final RequireInstance requireInstance;
     private final RuleIndex.Builder rules;
+    private final Map<String, List<KeyIndex>> claims = new HashMap<>();
 
     private RuleCompiler(XPathCompiler xpaths, RequireInstance requireInstance) {
         this.xpaths = xpaths;
@@ -40,6 +44,9 @@ final class RuleCompiler {
         }
         ReferenceRules.add(node, xpaths, requireInstance, rules);
         UniqueRules.of(node, xpaths).forEach(rules::add);
+        if (node.kind() == SchemaNode.Kind.LEAF) {
+            rules.add(Pool.compile(new Operands(node, xpaths), claims, rules));
+        }
         node.children().forEach(this::addAll);
     }
 }

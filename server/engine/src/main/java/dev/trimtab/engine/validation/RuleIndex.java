@@ -1,5 +1,6 @@
 package dev.trimtab.engine.validation;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XPath;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class RuleIndex {
     private final List<KeyIndex> indexes = new ArrayList<>();
     private final List<Identifying> identifying;
     private final ImpliedNodes implied;
+    private final Map<SchemaNode, Pool> pools;
 
     /**
      * A rule about instances anywhere in the tree.
@@ -45,7 +47,8 @@ final class RuleIndex {
      */
     record Identifying(Rule rule, KeyIndex index) {}
 
-    private RuleIndex(List<Task> tasks, List<Identifying> identifying) {
+    private RuleIndex(List<Task> tasks, List<Identifying> identifying, Map<SchemaNode, Pool> pools) {
+        this.pools = Map.copyOf(pools);
         tasks.forEach(this::add);
         this.identifying = List.copyOf(identifying);
         this.implied = new ImpliedNodes(tasks.stream()
@@ -59,6 +62,7 @@ final class RuleIndex {
         private final Function<XSchema, XPath.Dependencies> existence;
         private final List<Task> tasks = new ArrayList<>();
         private final List<Identifying> identifying = new ArrayList<>();
+        private final Map<SchemaNode, Pool> pools = new HashMap<>();
 
         /** @param existence says what the existence of the instances of a node depends on */
         Builder(Function<XSchema, XPath.Dependencies> existence) {
@@ -77,12 +81,18 @@ final class RuleIndex {
             tasks.add(index);
         }
 
+        void add(Pool pool) {
+            if (!pool.isEmpty()) {
+                pools.put(pool.leaf().node(), pool);
+            }
+        }
+
         void addIdentifying(Rule rule, KeyIndex index) {
             identifying.add(new Identifying(rule, index));
         }
 
         RuleIndex build() {
-            return new RuleIndex(tasks, identifying);
+            return new RuleIndex(tasks, identifying, pools);
         }
     }
 
@@ -155,6 +165,11 @@ final class RuleIndex {
     /** The nodes that come and go although nothing is stored for them. */
     ImpliedNodes implied() {
         return implied;
+    }
+
+    /** What says which values of a leaf are free; null if the model says nothing. */
+    @Nullable Pool pool(SchemaNode leaf) {
+        return pools.get(leaf);
     }
 
     int slots() {

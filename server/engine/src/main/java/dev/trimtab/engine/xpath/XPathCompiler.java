@@ -14,9 +14,11 @@ import org.opendaylight.yangtools.yang.xpath.api.YangXPathExpression;
  */
 public final class XPathCompiler {
     private final ExprCompiler exprs;
+    private final EffectiveModelContext model;
 
     /** @param extensions what the model's expressions may use beyond the standards */
     public XPathCompiler(EffectiveModelContext model, Set<XPathExtension> extensions) {
+        this.model = model;
         this.exprs = new ExprCompiler(new Identities(model), new Extensions(extensions));
     }
 
@@ -29,6 +31,21 @@ public final class XPathCompiler {
     public XPath compile(YangXPathExpression.QualifiedBound expression, QNameModule module, XSchema context) {
         Reads reads = newReads();
         return xpath(compile(bound(expression), module, Place.at(context), reads), reads);
+    }
+
+    /** Compiles the argument of an extension statement in {@code context}. Prefixes are those of that node's module. */
+    public Operand operand(String text, XSchema context) {
+        QNameModule module = context.name().getModule();
+        var prefixes = model.getModuleStatement(module);
+        var source = new BoundExpression(
+                text,
+                prefix -> prefixes.findReachableModule(prefix)
+                        .map(found -> found.localQNameModule())
+                        .orElse(null));
+        Reads reads = newReads();
+        Set<Place> at = Set.of(Place.at(context));
+        Typed typed = exprs.compile(source.root(), new Scope(source, module, at, at, reads));
+        return new Operand(typed.expr(), reads.toDependencies());
     }
 
     /** Our own parser made every expression of a loaded model. */

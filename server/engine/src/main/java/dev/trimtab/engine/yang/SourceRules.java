@@ -29,6 +29,7 @@ final class SourceRules {
                 features.check(node);
                 groupings.check(node);
                 SecretRules.check(node, faults);
+                ConstraintRules.check(node, faults);
             });
         }
         types.checkCycles();

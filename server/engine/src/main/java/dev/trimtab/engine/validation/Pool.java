@@ -1,0 +1,59 @@
+package dev.trimtab.engine.validation;
+
+import dev.trimtab.engine.schema.ConstraintStatement;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.engine.xpath.XNode;
+import dev.trimtab.engine.xpath.XSchema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code exclusive}, {@code disjoint} and {@code inside} statements of one leaf. Together they say which values are free for it. */
+record Pool(XSchema leaf, List<Claim> claims, List<Containment> containments) {
+
+    /**
+     * Adds the rules and indexes of a leaf.
+     *
+     * @param peers the indexes of the model's claims, by keyword and name
+     */
+    static Pool compile(Operands operands, Map<String, List<KeyIndex>> peers, RuleIndex.Builder rules) {
+        XSchema leaf = operands.leaf();
+        List<Claim> claims = new ArrayList<>();
+        for (String keyword : List.of("exclusive", "disjoint")) {
+            for (ConstraintStatement statement : ConstraintStatement.of(leaf.node(), keyword)) {
+                List<KeyIndex> named =
+                        peers.computeIfAbsent(keyword + " " + statement.argument(), _ -> new ArrayList<>());
+                claims.add(new Claim(statement, operands, named, rules));
+            }
+        }
+        List<Containment> containments = ConstraintStatement.of(leaf.node(), "inside").stream()
+                .map(statement -> new Containment(statement, operands, rules))
+                .toList();
+        return new Pool(leaf, List.copyOf(claims), containments);
+    }
+
+    static boolean isInteger(XSchema leaf) {
+        LeafType type = leaf.type();
+        return type != null
+                && switch (type.resolved().base()) {
+                    case INT8, INT16, INT32, INT64, UINT8, UINT16, UINT32, UINT64 -> true;
+                    default -> false;
+                };
+    }
+
+    boolean isEmpty() {
+        return claims.isEmpty() && containments.isEmpty();
+    }
+
+    /** Another leaf that keeps {@code node} from having the value; null if the value is free. */
+    @Nullable XNode conflict(XNode node, String value, ConstraintIndexes indexes) {
+        for (Claim claim : claims) {
+            XNode other = claim.conflict(node, value, indexes);
+            if (other != null) {
+                return other;
+            }
+        }
+        return null;
+    }
+}
