@@ -25,6 +25,22 @@ public interface Backend extends AutoCloseable {
      */
     void apply(TargetId target, Configuration configuration) throws BackendException;
 
+    /** As {@link #apply(TargetId, Configuration)}, if the server says which transaction led to the configuration. */
+    default void apply(TargetId target, Configuration configuration, TransactionInfo transaction)
+            throws BackendException {
+        apply(target, configuration);
+    }
+
+    /** Whether the server must send transactions one by one. Otherwise it merges those that wait. */
+    default boolean wantsEachTransaction() {
+        return false;
+    }
+
+    /** What {@link #apply} would change, for a dry run. Has no side effects. Systems that would not change are left out. */
+    default List<Preview> preview(TargetId target, Configuration configuration) throws BackendException {
+        return List.of();
+    }
+
     /**
      * Tells, once and before the first {@link #apply}, what the system accepted before the adapter was restarted. Returns at
      * once; the backend compares and repairs in its own time.

@@ -64,6 +64,28 @@ public final class SystemsHealth {
         change(target, system, before -> health(before, failure, refusal));
     }
 
+    /** A change is on its way to a system. One that does not answer stays unreachable. */
+    public void pending(TargetId target, URI system) {
+        change(
+                target,
+                system,
+                before -> before != null && before.status == SystemStatus.UNREACHABLE
+                        ? before
+                        : health(before, SystemStatus.WAITING, "a change is on its way to it", null));
+    }
+
+    /** A target's configuration does not concern a system any more. */
+    public void remove(TargetId target, URI system) {
+        boolean changed;
+        synchronized (this) {
+            var known = targets.get(target);
+            changed = known != null && known.remove(system) != null;
+        }
+        if (changed) {
+            onChange.accept(target);
+        }
+    }
+
     /** A change needed nothing of a system. That ends its refusal of an earlier one, and says nothing of whether it is there. */
     public void spared(TargetId target, URI system) {
         change(

@@ -7,13 +7,26 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
 
 /** What a system answered that is neither silence nor a failure in passing. */
 @SuppressWarnings("ArrayRecordComponent") // read, never compared
-public record Answer(URI uri, int status, byte[] body) {
+public record Answer(URI uri, int status, byte[] body, HttpHeaders headers) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int REASON_CHARACTERS_MAX = 500;
+
+    /** An answer without headers. */
+    public Answer(URI uri, int status, byte[] body) {
+        this(uri, status, body, HttpHeaders.of(Map.of(), (_, _) -> true));
+    }
+
+    /** The first value of a header; the case of its name does not matter. */
+    public Optional<String> header(String name) {
+        return headers.firstValue(name);
+    }
 
     public boolean isSuccess() {
         return status / 100 == 2;

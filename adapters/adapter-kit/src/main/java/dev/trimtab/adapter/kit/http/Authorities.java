@@ -10,8 +10,11 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Who signs the certificates of the systems that an adapter speaks to. */
 public final class Authorities {
@@ -31,6 +34,33 @@ public final class Authorities {
      * @throws IllegalArgumentException if the file has none or cannot be read
      */
     public static Authorities of(Path pem) {
+        return of(pem, null);
+    }
+
+    /**
+     * TLS as a folder of credentials says: only the CA certificates in {@code ca.crt} are trusted, and the client shows {@code tls.crt}
+     * with {@code tls.key}. Both parts are optional. The client certificate is read for each new connection.
+     *
+     * @throws IllegalArgumentException if a file cannot be used
+     */
+    public static Authorities ofCredentials(Path folder) {
+        Path ca = folder.resolve("ca.crt");
+        boolean hasCertificate = Files.exists(folder.resolve("tls.crt")) || Files.exists(folder.resolve("tls.key"));
+        return of(
+                Files.exists(ca) ? ca : null, hasCertificate ? new KeyManager[] {new ClientCertificate(folder)} : null);
+    }
+
+    private static Authorities of(@Nullable Path pem, KeyManager @Nullable [] keys) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys, pem == null ? null : trust(pem), null);
+            return new Authorities(Optional.of(context));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException("the certificates in " + pem + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static TrustManager[] trust(Path pem) throws IOException, GeneralSecurityException {
         try (InputStream in = Files.newInputStream(pem)) {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
@@ -42,12 +72,13 @@ public final class Authorities {
             }
             var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return new Authorities(Optional.of(context));
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("the certificates in " + pem + " cannot be used: " + e.getMessage(), e);
+            return trust.getTrustManagers();
         }
+    }
+
+    /** For a client other than {@link JsonHttp}; empty for Java's defaults. */
+    public Optional<SSLContext> context() {
+        return context;
     }
 
     HttpClient.Builder trustedBy(HttpClient.Builder client) {

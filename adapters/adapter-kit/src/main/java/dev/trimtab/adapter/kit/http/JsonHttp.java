@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,29 +66,47 @@ public final class JsonHttp implements AutoCloseable {
 
     /** As {@link #send(String, URI, JsonNode)}, for a request that the system may work on {@code longer} than on others. */
     public Answer sendSlow(String method, URI uri, @Nullable JsonNode body, Duration longer) throws BackendException {
+        return sendLoggedIn(method, uri, body, Map.of(), longer);
+    }
+
+    /** As {@link #send(String, URI, JsonNode)}, with more headers. One named {@code Content-Type} replaces the usual one. */
+    public Answer sendWithHeaders(String method, URI uri, @Nullable JsonNode body, Map<String, String> headers)
+            throws BackendException {
+        return sendLoggedIn(method, uri, body, headers, Duration.ZERO);
+    }
+
+    private Answer sendLoggedIn(
+            String method, URI uri, @Nullable JsonNode body, Map<String, String> headers, Duration longer)
+            throws BackendException {
         Optional<String> authorization = login.authorization(uri, Optional.empty());
-        Answer answer = send(method, uri, body, authorization, longer);
+        Answer answer = send(method, uri, body, headers, authorization, longer);
         if (answer.status() != 401) {
             return answer;
         }
         Optional<String> next = login.authorization(uri, authorization);
-        return next.isEmpty() || next.equals(authorization) ? answer : send(method, uri, body, next, longer);
+        return next.isEmpty() || next.equals(authorization) ? answer : send(method, uri, body, headers, next, longer);
     }
 
     /** The answer to a request with this header {@code Authorization}, or none. */
     public Answer send(String method, URI uri, @Nullable JsonNode body, Optional<String> authorization)
             throws BackendUnavailableException {
-        return send(method, uri, body, authorization, Duration.ZERO);
+        return send(method, uri, body, Map.of(), authorization, Duration.ZERO);
     }
 
     private Answer send(
-            String method, URI uri, @Nullable JsonNode body, Optional<String> authorization, Duration longer)
+            String method,
+            URI uri,
+            @Nullable JsonNode body,
+            Map<String, String> headers,
+            Optional<String> authorization,
+            Duration longer)
             throws BackendUnavailableException {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri)
                 .timeout(patience.requestTimeout().plus(longer))
                 .header("Content-Type", "application/json")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
-        authorization.ifPresent(value -> request.header("Authorization", value));
+        headers.forEach(request::setHeader);
+        authorization.ifPresent(value -> request.setHeader("Authorization", value));
         Duration pause = patience.retryPause();
         int attemptsMax = method.equals("GET") || failing.contains(uri.getAuthority()) ? 1 : patience.attemptsMax();
         for (int attempt = 1; ; attempt++) {
@@ -127,7 +146,7 @@ public final class JsonHttp implements AutoCloseable {
         try {
             HttpResponse<byte[]> response =
                     http.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
-            var answer = new Answer(uri, response.statusCode(), response.body());
+            var answer = new Answer(uri, response.statusCode(), response.body(), response.headers());
             if (answer.status() >= 500 || IN_PASSING.contains(answer.status())) {
                 throw new BackendUnavailableException(uri + " answered " + answer.status() + ": " + answer.reason());
             }

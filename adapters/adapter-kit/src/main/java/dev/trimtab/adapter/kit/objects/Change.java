@@ -4,19 +4,25 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.SystemsHealth;
+import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One change of one target on its way to all the systems that it concerns, at once. */
 final class Change {
@@ -24,7 +30,8 @@ final class Change {
     private final Map<URI, SystemPart> wanted;
     private final Ledger ledger;
     private final SystemsHealth health;
-    private final Function<URI, ManagedSystem> systems;
+    private final Function<URI, Watched> systems;
+    private final Optional<TransactionInfo> transaction;
     private final Map<URI, BackendException> failures = new ConcurrentSkipListMap<>();
 
     /** @param wanted what each system is to hold; nothing at the others */
@@ -33,7 +40,9 @@ final class Change {
             Map<URI, SystemPart> wanted,
             Ledger ledger,
             SystemsHealth health,
-            Function<URI, ManagedSystem> systems) {
+            Function<URI, Watched> systems,
+            Optional<TransactionInfo> transaction) {
+        this.transaction = transaction;
         this.target = target;
         this.wanted = wanted;
         this.ledger = ledger;
@@ -50,11 +59,11 @@ final class Change {
     void apply(Map<URI, Recovery> recoveries) throws BackendException {
         recoveries.entrySet().removeIf(at -> isRecovered(at.getKey(), at.getValue()));
         refuseUntranslated();
-        Map<URI, List<WantedObject>> first = parts(wanted.keySet(), _ -> true);
+        Map<URI, List<WantedObject>> first = parts(wanted.keySet(), wanted.keySet());
         tell(first);
         Set<URI> concerned = new TreeSet<>(wanted.keySet());
         concerned.addAll(ledger.presentSystems());
-        Map<URI, List<WantedObject>> then = parts(concerned, failures::containsKey);
+        Map<URI, List<WantedObject>> then = parts(concerned, failures.keySet());
         then.entrySet().removeAll(first.entrySet());
         tell(then);
         Set<URI> present = new TreeSet<>(wanted.keySet());
@@ -66,6 +75,36 @@ final class Change {
         }
     }
 
+    /**
+     * Gives every system its part to send in the background, and returns at once.
+     *
+     * @param before the systems of the previous change
+     */
+    void assign(Map<URI, Recovery> recoveries, Set<URI> before) {
+        Set<URI> concerned = new HashSet<>(wanted.keySet());
+        concerned.addAll(before);
+        concerned.addAll(recoveries.keySet());
+        recoveries.forEach((system, recovery) -> systems.apply(system).system().assign(target, recovery));
+        recoveries.clear();
+        for (URI system : concerned) {
+            SystemPart part = wanted.get(system);
+            Watched watched = systems.apply(system);
+            if (watched.system()
+                    .assign(
+                            target,
+                            objects(wanted, ledger, system),
+                            transaction,
+                            part == null ? null : part.refusal())) {
+                watched.wake();
+            }
+        }
+    }
+
+    /** What a system is to hold, with what it keeps of nodes that could not be translated. */
+    static List<WantedObject> objects(Map<URI, SystemPart> wanted, Ledger ledger, URI system) {
+        return part(wanted, ledger, system, Set.of(Wanted.UNKNOWN));
+    }
+
     /** The systems that did not accept their part. */
     Set<URI> failed() {
         return failures.keySet();
@@ -73,7 +112,7 @@ final class Change {
 
     private boolean isRecovered(URI system, Recovery recovery) {
         try {
-            systems.apply(system).recover(target, recovery, wanted.containsKey(system));
+            systems.apply(system).system().recover(target, recovery, wanted.containsKey(system));
             return true;
         } catch (BackendException e) {
             failures.put(system, e);
@@ -83,9 +122,8 @@ final class Change {
 
     private void refuseUntranslated() {
         wanted.forEach((system, part) -> {
-            if (!part.violations().isEmpty()) {
-                String reason = String.valueOf(new UntranslatableException(part.violations()).getMessage());
-                var refusal = new BackendRefusedException(reason);
+            BackendRefusedException refusal = part.refusal();
+            if (refusal != null) {
                 failures.put(system, refusal);
                 health.changed(target, system, refusal);
             }
@@ -95,55 +133,61 @@ final class Change {
     /**
      * What to tell those of the systems that have not failed.
      *
-     * @param stays whether an object that moves to this system stays at the old one for now
+     * @param stays an object that moves to one of these systems stays at the old one for now
      */
-    private Map<URI, List<WantedObject>> parts(Set<URI> concerned, Predicate<URI> stays) {
-        Map<URI, List<WantedObject>> parts = new TreeMap<>();
+    private Map<URI, List<WantedObject>> parts(Set<URI> concerned, Set<URI> stays) {
+        Map<URI, List<WantedObject>> parts = new HashMap<>();
         for (URI system : concerned) {
             if (!failures.containsKey(system)) {
-                parts.put(system, part(system, stays));
+                parts.put(system, part(wanted, ledger, system, stays));
             }
         }
         return parts;
     }
 
-    private List<WantedObject> part(URI system, Predicate<URI> stays) {
-        var own = wanted.getOrDefault(system, new SystemPart()).objects();
-        if (wanted.keySet().stream().noneMatch(other -> !other.equals(system) && stays.test(other))) {
-            return List.copyOf(own.values());
+    private static List<WantedObject> part(Map<URI, SystemPart> wanted, Ledger ledger, URI system, Set<URI> stays) {
+        SystemPart own = wanted.getOrDefault(system, new SystemPart());
+        List<WantedObject> objects = List.copyOf(own.objects().values());
+        if (stays.stream().noneMatch(other -> !other.equals(system) && wanted.containsKey(other))) {
+            return objects;
         }
-        var objects = new TreeMap<>(own);
-        for (WantedObject object : ledger.settled(system)) {
-            if (!objects.containsKey(object.key()) && isMoving(object, system, stays)) {
-                objects.put(object.key(), object);
-            }
-        }
-        return List.copyOf(objects.values());
+        List<WantedObject> moving = ledger.dropped(system, objects).stream()
+                .filter(object ->
+                        stays.stream().anyMatch(other -> !other.equals(system) && isMoving(object, wanted.get(other))))
+                .toList();
+        return moving.isEmpty()
+                ? objects
+                : Stream.concat(objects.stream(), moving.stream())
+                        .sorted(Comparator.comparing(WantedObject::key))
+                        .toList();
     }
 
-    private boolean isMoving(WantedObject object, URI from, Predicate<URI> stays) {
-        return wanted.entrySet().stream()
-                .anyMatch(other -> !other.getKey().equals(from)
-                        && stays.test(other.getKey())
-                        && other.getValue().serves(object.origin())
-                        && !other.getValue().objects().containsKey(object.key()));
+    private static boolean isMoving(WantedObject object, @Nullable SystemPart to) {
+        return to != null && to.serves(object.origin()) && !to.objects().containsKey(object.key());
     }
 
     private void tell(Map<URI, List<WantedObject>> parts) {
+        List<CompletableFuture<?>> calls = new ArrayList<>();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            CompletableFuture.allOf(parts.entrySet().stream()
-                            .map(part ->
-                                    CompletableFuture.runAsync(() -> tell(part.getKey(), part.getValue()), executor))
-                            .toArray(CompletableFuture[]::new))
-                    .join();
+            parts.forEach((system, part) -> {
+                if (systems.apply(system).system().holds(target, part)) {
+                    health.spared(target, system);
+                } else {
+                    calls.add(CompletableFuture.runAsync(() -> tell(system, part), executor));
+                }
+            });
         }
+        calls.forEach(CompletableFuture::join);
     }
 
     private void tell(URI system, List<WantedObject> part) {
+        Watched watched = systems.apply(system);
         try {
-            systems.apply(system).apply(target, part);
+            watched.system().apply(target, part, transaction);
         } catch (BackendException e) {
             failures.put(system, e);
+        } finally {
+            watched.expire();
         }
     }
 

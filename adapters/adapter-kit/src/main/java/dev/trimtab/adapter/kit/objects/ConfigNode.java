@@ -68,6 +68,21 @@ public final class ConfigNode {
         return json;
     }
 
+    /** This node with everything below it, as RFC 7951 JSON that must not be changed. All of it counts as sent. */
+    public JsonNode subtree() {
+        if (reads != null) {
+            reads.noteAll(json);
+        }
+        json.fieldNames().forEachRemaining(this::noteSent);
+        return json;
+    }
+
+    /** As {@link #subtree()}, of one member; a missing node if it is not configured. */
+    public JsonNode subtree(String name) {
+        noteSent(name);
+        return member(name);
+    }
+
     public Path path() {
         return path;
     }

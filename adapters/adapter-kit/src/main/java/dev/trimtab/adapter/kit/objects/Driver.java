@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -36,6 +36,7 @@ final class Driver {
     private final Others others;
     private final Duration repeatAfter;
     private final Clock clock;
+    private final Refusals refusals;
     private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
 
     /** @param repeatAfter how old news must be before they are told again to a system that does not say whether it has them */
@@ -46,136 +47,173 @@ final class Driver {
         this.others = new Others(system, client);
         this.repeatAfter = repeatAfter;
         this.clock = clock;
+        this.refusals = new Refusals(repeatAfter, clock);
     }
 
     /**
      * Sends what an endpoint has not accepted yet, deletes what is not wanted any more, and gives others back what was theirs. Stops at the
-     * first failure, with everything before it in the ledger.
+     * first failure, with everything before it in the ledger. A system that converges in the background gets the rest after a refusal.
      *
      * @return whether there was anything to send
      */
-    boolean drive(TargetId target, URI endpoint, List<WantedObject> allWanted) throws BackendException {
+    boolean drive(TargetId target, URI endpoint, Goal goal) throws BackendException {
         Ledger ledger = ledgers.of(target);
-        List<WantedObject> overwritten = others.overwritten(ledger, endpoint, allWanted);
-        List<WantedObject> wanted = Stream.concat(allWanted.stream(), overwritten.stream())
-                .filter(object -> object.key().endpoint().equals(endpoint))
-                .sorted(Comparator.comparing(WantedObject::key))
-                .toList();
-        Plan plan = Plan.of(wanted, overwritten, present(ledger, endpoint).reversed(), ledger);
+        List<WantedObject> overwritten = others.overwritten(ledger, endpoint, goal.objects());
+        List<ObjectKey> present = at(endpoint, ledger.present(system, goal));
+        Plan whole = Plan.of(at(endpoint, goal.objects(), overwritten), overwritten, present.reversed(), ledger);
+        Set<String> refused = new TreeSet<>();
+        var plan = new Plan(refusals.due(whole.puts(), refused), whole.returned(), whole.deletes());
         if (!plan.isEmpty()) {
-            carryOut(plan, target, endpoint, wanted);
+            Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, plan.puts());
+            Map<ObjectKey, JsonNode> read = readDoubtful(ledger, endpoint, present);
+            read.putAll(found);
+            List<WantedObject> harmed = client.harmed(
+                    Lazy.map(() -> held(ledger, endpoint, read)),
+                    Lazy.list(() -> at(endpoint, goal.all(), overwritten)));
+            try (var writes = new Writes(client, ledger, endpoint, goal.transaction())) {
+                new Run(target, plan, writes, refused).carryOut(harmed, found);
+            }
+        }
+        if (!refused.isEmpty()) {
+            throw new BackendRefusedException(String.join("; ", refused));
         }
         overwritten.forEach(object -> ledger.noteReturned(object.key()));
         return !plan.isEmpty();
     }
 
-    private void carryOut(Plan plan, TargetId target, URI endpoint, List<WantedObject> wanted) throws BackendException {
-        Ledger ledger = ledgers.of(target);
-        List<ObjectKey> present = present(ledger, endpoint);
-        Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, plan.puts());
-        Map<ObjectKey, JsonNode> held = held(ledger, endpoint, present);
-        held.putAll(found);
-        List<WantedObject> harmed = client.harmed(held, wanted);
-        List<WantedObject> claimed =
-                Stream.concat(plan.puts().stream(), harmed.stream()).toList();
-        Set<ObjectKey> unsent = ledger.missing(claimed);
-        try {
-            ledgers.claim(target, claimed, found);
-            Set<ObjectKey> known =
-                    Stream.concat(present.stream(), found.keySet().stream()).collect(Collectors.toSet());
-            Set<ObjectKey> unfinished = harmed.stream().map(WantedObject::key).collect(Collectors.toSet());
-            for (WantedObject object : plan.puts()) {
-                unsent.remove(object.key());
-                boolean isTaken = isTaken(plan, target, object, known.contains(object.key()));
-                if (isTaken && !unfinished.contains(object.key())) {
+    /** One plan on its way to an endpoint. */
+    private final class Run {
+        private final TargetId target;
+        private final Ledger ledger;
+        private final Plan plan;
+        private final Writes writes;
+        private final Set<String> refused;
+
+        /** @param refused gets the reasons of the refusals that did not end the run */
+        private Run(TargetId target, Plan plan, Writes writes, Set<String> refused) {
+            this.target = target;
+            this.ledger = ledgers.of(target);
+            this.plan = plan;
+            this.writes = writes;
+            this.refused = refused;
+        }
+
+        private void carryOut(List<WantedObject> harmed, Map<ObjectKey, ObjectNode> found) throws BackendException {
+            List<WantedObject> claimed =
+                    Stream.concat(plan.puts().stream(), harmed.stream()).toList();
+            Set<ObjectKey> unsent = ledger.missing(claimed);
+            try {
+                ledgers.claim(target, claimed, found);
+                Set<ObjectKey> unfinished =
+                        harmed.stream().map(WantedObject::key).collect(Collectors.toSet());
+                for (WantedObject object : plan.puts()) {
+                    boolean isKnown = !unsent.remove(object.key()) || found.containsKey(object.key());
+                    put(object, isKnown, !unfinished.contains(object.key()));
+                }
+                for (ObjectKey key : plan.deletes()) {
+                    delete(key);
+                }
+                for (WantedObject object : harmed) {
+                    put(object, true, true);
+                }
+                writes.commit();
+            } finally {
+                ledger.noteEnded(claimed);
+                ledger.noteUnsent(unsent);
+            }
+        }
+
+        /** @param isLast false if the object is sent once more in this run */
+        private void put(WantedObject object, boolean isKnown, boolean isLast) throws BackendException {
+            try {
+                writes.put(object, isKnown);
+            } catch (BackendRefusedException e) {
+                onRefusal(object, e);
+                return;
+            }
+            writes.whenAccepted(() -> {
+                toldAt.put(object.key(), clock.instant());
+                if (isLast) {
                     ledger.noteAccepted(object);
                 }
+                log.atInfo()
+                        .addKeyValue("target", target)
+                        .addKeyValue("object", object.key())
+                        .log("object accepted");
+            });
+        }
+
+        /** What others had there may be refused: that does not keep the target from its change. */
+        private void onRefusal(WantedObject object, BackendRefusedException e) throws BackendRefusedException {
+            if (plan.returned().contains(object.key())) {
+                log.atWarn()
+                        .addKeyValue("target", target)
+                        .addKeyValue("object", object.key())
+                        .addKeyValue("reason", e.reason())
+                        .log("object of others stays overwritten: the system refuses what it was");
+                ledger.noteReturned(object.key());
+                return;
             }
-            for (ObjectKey key : plan.deletes()) {
-                delete(target, key);
+            goOnAfter(e);
+            refusals.add(object, e);
+        }
+
+        private void goOnAfter(BackendRefusedException refusal) throws BackendRefusedException {
+            if (!client.convergesInBackground()) {
+                throw refusal;
+            }
+            refused.add(refusal.reason());
+        }
+
+        private void delete(ObjectKey key) throws BackendException {
+            try {
+                if (key.kind().isReadable()) {
+                    writes.delete(key);
+                }
+            } catch (BackendRefusedException e) {
+                goOnAfter(e);
+                return;
+            }
+            writes.whenAccepted(() -> {
+                toldAt.remove(key);
                 ledger.noteGone(system, key);
-            }
-            for (WantedObject object : harmed) {
-                if (isTaken(plan, target, object, true)) {
-                    ledger.noteAccepted(object);
-                }
-            }
-        } finally {
-            ledger.noteEnded(claimed);
-            ledger.noteUnsent(unsent);
+                log.atInfo()
+                        .addKeyValue("target", target)
+                        .addKeyValue("object", key)
+                        .log("object deleted");
+            });
         }
     }
 
-    private List<ObjectKey> present(Ledger ledger, URI endpoint) {
-        return ledger.present(system).stream()
-                .filter(key -> key.endpoint().equals(endpoint))
+    private static List<WantedObject> at(URI endpoint, List<WantedObject> wanted, List<WantedObject> overwritten) {
+        return Stream.concat(wanted.stream(), overwritten.stream())
+                .filter(object -> object.key().endpoint().equals(endpoint))
+                .sorted(Comparator.comparing(WantedObject::key))
                 .toList();
     }
 
-    /** What an endpoint holds of these objects; it is asked for those that are in doubt. */
-    private Map<ObjectKey, JsonNode> held(Ledger ledger, URI endpoint, List<ObjectKey> keys) throws BackendException {
-        Map<ObjectKey, JsonNode> held = new HashMap<>();
-        List<ObjectKey> doubtful = new ArrayList<>();
-        for (ObjectKey key : keys) {
-            ledger.accepted(key).ifPresentOrElse(body -> held.put(key, body), () -> doubtful.add(key));
-        }
-        doubtful.removeIf(key -> !key.kind().isReadable());
-        if (!doubtful.isEmpty()) {
-            held.putAll(client.read(endpoint, doubtful));
-        }
+    private static List<ObjectKey> at(URI endpoint, List<ObjectKey> keys) {
+        return keys.stream().filter(key -> key.endpoint().equals(endpoint)).toList();
+    }
+
+    private List<ObjectKey> present(Ledger ledger, URI endpoint) {
+        return at(endpoint, ledger.present(system));
+    }
+
+    /** What an endpoint holds of those objects whose content is in doubt. */
+    private Map<ObjectKey, JsonNode> readDoubtful(Ledger ledger, URI endpoint, List<ObjectKey> keys)
+            throws BackendException {
+        List<ObjectKey> doubtful = keys.stream()
+                .filter(key -> key.kind().isReadable() && ledger.accepted(key).isEmpty())
+                .toList();
+        return doubtful.isEmpty() ? new HashMap<>() : new HashMap<>(client.read(endpoint, doubtful));
+    }
+
+    /** Everything that an endpoint holds: what it accepted, and what was just read. */
+    private Map<ObjectKey, JsonNode> held(Ledger ledger, URI endpoint, Map<ObjectKey, JsonNode> read) {
+        Map<ObjectKey, JsonNode> held = new HashMap<>(read);
+        present(ledger, endpoint).forEach(key -> ledger.accepted(key).ifPresent(body -> held.put(key, body)));
         return held;
-    }
-
-    /** Sends an object. Only what others had there may be refused: that does not keep the target from its change. */
-    private boolean isTaken(Plan plan, TargetId target, WantedObject object, boolean isKnown) throws BackendException {
-        try {
-            send(target, object, isKnown);
-            return true;
-        } catch (BackendRefusedException e) {
-            if (!plan.returned().contains(object.key())) {
-                throw e;
-            }
-            log.atWarn()
-                    .addKeyValue("target", target)
-                    .addKeyValue("object", object.key())
-                    .addKeyValue("reason", e.reason())
-                    .log("object of others stays overwritten: the system refuses what it was");
-            ledgers.of(target).noteReturned(object.key());
-            return false;
-        }
-    }
-
-    private void send(TargetId target, WantedObject object, boolean isKnown) throws BackendException {
-        try {
-            client.put(object, isKnown);
-        } catch (BackendRefusedException e) {
-            noteLate(target, object.key());
-            throw e;
-        } catch (BackendUnavailableException | RuntimeException e) {
-            ledgers.of(target).noteLost(object.key());
-            throw e;
-        }
-        noteLate(target, object.key());
-        toldAt.put(object.key(), clock.instant());
-        log.atInfo()
-                .addKeyValue("target", target)
-                .addKeyValue("object", object.key())
-                .log("object accepted");
-    }
-
-    /** The last answer, also a refusal, says nothing of an attempt before it that got none. */
-    private void noteLate(TargetId target, ObjectKey key) {
-        if (client.mayArriveLate(key)) {
-            ledgers.of(target).noteLost(key);
-        }
-    }
-
-    private void delete(TargetId target, ObjectKey key) throws BackendException {
-        if (key.kind().isReadable()) {
-            client.delete(key);
-        }
-        toldAt.remove(key);
-        log.atInfo().addKeyValue("target", target).addKeyValue("object", key).log("object deleted");
     }
 
     /** Takes what arrived at an endpoint after its time into the ledger, so that it is deleted. */

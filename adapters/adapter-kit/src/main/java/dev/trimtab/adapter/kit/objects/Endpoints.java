@@ -36,7 +36,7 @@ final class Endpoints {
     }
 
     /** Makes them hold exactly these objects of a target; answers whether the system itself had to be told anything. */
-    boolean drive(TargetId target, List<WantedObject> wanted) throws BackendException {
+    boolean drive(TargetId target, Goal wanted) throws BackendException {
         Set<URI> behind = behind(target, wanted);
         require(target, List.of(system));
         require(target, behind);
@@ -48,7 +48,7 @@ final class Endpoints {
     /** Takes what arrived after its time into the ledger, so that it is deleted with the next {@link #drive}. */
     void findLate(TargetId target) throws BackendException {
         Ledger ledger = ledgers.of(target);
-        ledger.tidy();
+        ledger.tidy(system);
         Set<URI> late = new TreeSet<>();
         ledger.gone(system).forEach(key -> late.add(key.endpoint()));
         require(target, late);
@@ -61,7 +61,7 @@ final class Endpoints {
      * @param wanted what the target wants at the moment of the call
      * @param pause called between requests; a change may come in between
      */
-    void repair(TargetId target, Supplier<List<WantedObject>> wanted, Runnable pause) throws BackendException {
+    void repair(TargetId target, Supplier<Goal> wanted, Runnable pause) throws BackendException {
         List<URI> all = new ArrayList<>(List.of(system));
         all.addAll(behind(target, wanted.get()));
         require(target, all);
@@ -69,7 +69,7 @@ final class Endpoints {
             driver.compare(target, endpoint, pause);
             driver.drive(target, endpoint, wanted.get());
             if (endpoint.equals(system)) {
-                driver.compareService(target, wanted.get());
+                driver.compareService(target, wanted.get().all());
                 driver.drive(target, system, wanted.get());
             }
         });
@@ -82,10 +82,18 @@ final class Endpoints {
         }
     }
 
-    private Set<URI> behind(TargetId target, List<WantedObject> wanted) {
+    /** Asks what they hold, and sends nothing. */
+    void compare(TargetId target) throws BackendException {
+        Set<URI> all = new TreeSet<>();
+        ledgers.of(target).present(system).forEach(key -> all.add(key.endpoint()));
+        require(target, all);
+        atEach(all, endpoint -> driver.compare(target, endpoint, () -> {}));
+    }
+
+    private Set<URI> behind(TargetId target, Goal wanted) {
         Set<URI> endpoints = new TreeSet<>();
-        wanted.forEach(object -> endpoints.add(object.key().endpoint()));
-        ledgers.of(target).present(system).forEach(key -> endpoints.add(key.endpoint()));
+        wanted.objects().forEach(object -> endpoints.add(object.key().endpoint()));
+        ledgers.of(target).present(system, wanted).forEach(key -> endpoints.add(key.endpoint()));
         endpoints.remove(system);
         return endpoints;
     }

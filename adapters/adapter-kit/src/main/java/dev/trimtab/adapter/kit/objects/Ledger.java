@@ -2,22 +2,26 @@ package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.LedgerEntry.Borrowed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +40,16 @@ final class Ledger {
     private final LedgerStore store;
     private final InstantSource clock;
     private final NavigableMap<ObjectKey, LedgerEntry> entries;
-    private final Set<ObjectKey> unsaved = new HashSet<>();
+    private Set<ObjectKey> unsaved = new HashSet<>();
+    private final Map<URI, SystemEntries> systems = new HashMap<>();
+    private final ReentrantLock saving = new ReentrantLock();
 
     /** Reads the ledger of an earlier run, if there was one. */
     Ledger(LedgerStore store, InstantSource clock) throws IOException {
         this.store = store;
         this.clock = clock;
-        this.entries = store.read();
+        this.entries = new ConcurrentSkipListMap<>(store.read());
+        entries.forEach((key, entry) -> index(entry.system()).add(key, entry));
     }
 
     /** Everything that the adapter has sent and that may be at a system, or may still arrive there. */
@@ -62,51 +69,95 @@ final class Ledger {
 
     /** The systems that have something of the target. */
     synchronized Set<URI> presentSystems() {
-        return entries.values().stream()
-                .filter(entry -> !entry.isGone())
-                .map(LedgerEntry::system)
+        return systems.entrySet().stream()
+                .filter(system -> !system.getValue().present().isEmpty())
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     /** The systems that have something of the target, or may still get it. */
     synchronized Set<URI> knownSystems() {
-        return entries.values().stream().map(LedgerEntry::system).collect(Collectors.toSet());
+        return Set.copyOf(systems.keySet());
+    }
+
+    /** Whether a system is one of the {@link #knownSystems}. */
+    synchronized boolean isKnown(URI system) {
+        return systems.containsKey(system);
+    }
+
+    /** Whether a system is one of the {@link #presentSystems}. */
+    synchronized boolean isPresent(URI system) {
+        return !at(system).present().isEmpty();
     }
 
     /** The objects at a system and behind it, in the order of creation. */
     synchronized List<ObjectKey> present(URI system) {
-        return keys(system, entry -> !entry.isGone());
+        return List.copyOf(at(system).present());
+    }
+
+    /** Those of them that are in the scope of a goal. */
+    synchronized List<ObjectKey> present(URI system, Goal goal) {
+        Set<ObjectKey> scope = goal.scope();
+        return scope == null
+                ? present(system)
+                : scope.stream().filter(at(system).present()::contains).toList();
     }
 
     /** The objects that are not at a system, but may still arrive there. */
     synchronized List<ObjectKey> gone(URI system) {
-        return keys(system, LedgerEntry::isGone);
+        return List.copyOf(at(system).gone());
     }
 
-    private List<ObjectKey> keys(URI system, Predicate<LedgerEntry> which) {
-        return entries.entrySet().stream()
-                .filter(e -> e.getValue().system().equals(system) && which.test(e.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
+    /** The goal to hold these objects, with as small a scope as is known to be enough. */
+    synchronized Goal goal(URI system, List<WantedObject> wanted, Optional<TransactionInfo> transaction) {
+        List<WantedObject> baseline = at(system).baseline();
+        return baseline == null
+                ? Goal.whole(wanted, transaction)
+                : Goal.since(baseline, wanted, at(system).unsteady(), transaction);
     }
 
     /** What a system holds while no change is under way, in the order of creation. */
     synchronized List<WantedObject> settled(URI system) {
-        return objects(system, entry -> Optional.ofNullable(entry.settled()));
+        List<WantedObject> baseline = at(system).baseline();
+        return baseline != null
+                ? baseline
+                : objects(system, at(system).present(), entry -> Optional.ofNullable(entry.settled()));
+    }
+
+    /** The settled objects of a system that are not among the wanted ones. */
+    synchronized List<WantedObject> dropped(URI system, List<WantedObject> wanted) {
+        Goal goal = goal(system, wanted, Optional.empty());
+        Set<ObjectKey> keys = new TreeSet<>(present(system, goal));
+        goal.objects().forEach(object -> keys.remove(object.key()));
+        return objects(system, keys, entry -> Optional.ofNullable(entry.settled()));
     }
 
     /** The borrowed objects at a system as they were found, in the order of creation. */
     synchronized List<WantedObject> originals(URI system) {
-        return objects(system, entry -> Optional.ofNullable(entry.borrowed()).map(Borrowed::found));
+        return objects(
+                system,
+                new TreeSet<>(at(system).unsteady()),
+                entry -> Optional.ofNullable(entry.borrowed()).map(Borrowed::found));
     }
 
-    private List<WantedObject> objects(URI system, Function<LedgerEntry, Optional<ObjectNode>> body) {
-        return entries.entrySet().stream()
-                .filter(e -> e.getValue().system().equals(system))
-                .flatMap(e -> body.apply(e.getValue()).stream()
-                        .map(present -> new WantedObject(
-                                e.getKey(), system, e.getValue().origin(), present)))
-                .toList();
+    private List<WantedObject> objects(
+            URI system, Collection<ObjectKey> keys, Function<LedgerEntry, Optional<ObjectNode>> body) {
+        List<WantedObject> objects = new ArrayList<>();
+        for (ObjectKey key : keys) {
+            LedgerEntry entry = Objects.requireNonNull(entries.get(key));
+            body.apply(entry).ifPresent(present -> objects.add(new WantedObject(key, system, entry.origin(), present)));
+        }
+        return objects;
+    }
+
+    /** What the system assigned to an object. */
+    synchronized Optional<JsonNode> identifier(ObjectKey key) {
+        return Optional.ofNullable(entries.get(key)).map(LedgerEntry::identifier);
+    }
+
+    /** The system has this identifier for an object. In memory until {@link #save}. */
+    synchronized void identify(ObjectKey key, JsonNode identifier) {
+        change(key, entry -> entry.identified(identifier));
     }
 
     /** An object that somebody else made; empty for every other object. */
@@ -141,10 +192,9 @@ final class Ledger {
     synchronized void claim(Collection<WantedObject> objects, Map<ObjectKey, ObjectNode> found) {
         for (WantedObject object : objects) {
             LedgerEntry present = entries.get(object.key());
-            entries.put(
+            put(
                     object.key(),
                     present == null ? LedgerEntry.first(object, found.get(object.key())) : present.claimed(object));
-            unsaved.add(object.key());
         }
     }
 
@@ -155,10 +205,10 @@ final class Ledger {
      */
     synchronized void recover(WantedObject object, boolean isThere) {
         LedgerEntry sent = LedgerEntry.first(object, null).with(Requests.LOST);
-        entries.put(
+        put(
                 object.key(),
                 isThere ? sent.accepted(object.body(), clock.instant()).settled(object) : sent.gone(clock.instant()));
-        unsaved.add(object.key());
+        index(object.system()).baseline(null);
     }
 
     /**
@@ -167,8 +217,9 @@ final class Ledger {
      * @param entry null if the object is not the adapter's any more
      */
     synchronized void noteVerified(ObjectKey key, @Nullable LedgerEntry entry) {
-        if (entry != null) {
-            entries.putIfAbsent(key, entry);
+        if (entry != null && !entries.containsKey(key)) {
+            put(key, entry);
+            index(entry.system()).baseline(null);
         }
         unsaved.add(key);
     }
@@ -206,63 +257,79 @@ final class Ledger {
 
     /** A borrowed object is as others want it. In memory until {@link #save}. */
     synchronized void noteReturned(ObjectKey key) {
-        entries.computeIfPresent(key, (_, entry) -> {
+        LedgerEntry entry = entries.get(key);
+        if (entry != null) {
             LedgerEntry after = entry.with(entry.requests().answered(clock.instant()));
-            return after.requests().mayArrive(clock.instant()) ? after : null;
-        });
-        unsaved.add(key);
+            put(key, after.requests().mayArrive(clock.instant()) ? after : null);
+        }
     }
 
-    /** A system accepted a change as a whole: these are all the objects there. In memory until {@link #save}. */
-    synchronized void settle(URI system, Collection<WantedObject> objects) {
+    /** A system accepted a change as a whole. In memory until {@link #save}. */
+    synchronized void settle(URI system, Goal goal) {
         Map<ObjectKey, WantedObject> settled = new HashMap<>();
-        objects.forEach(object -> settled.put(object.key(), object));
-        entries.replaceAll((key, entry) -> {
-            if (!entry.system().equals(system)) {
-                return entry;
-            }
-            WantedObject object = settled.get(key);
-            LedgerEntry after = object == null ? entry.unsettled() : entry.settled(object);
-            if (!after.equals(entry)) {
-                unsaved.add(key);
-            }
-            return after;
-        });
-        tidy();
+        goal.objects().forEach(object -> settled.put(object.key(), object));
+        List<ObjectKey> present = present(system, goal);
+        for (ObjectKey key : present) {
+            WantedObject object = settled.remove(key);
+            change(key, entry -> object == null ? entry.unsettled() : entry.settled(object));
+        }
+        at(system).baseline(settled.isEmpty() ? goal.all() : null);
+        tidy(system);
     }
 
     /** A system is gone for good, with all that it had. In memory until {@link #save}. */
     synchronized void forget(URI system) {
-        drop((_, entry) -> entry.system().equals(system));
+        present(system).forEach(key -> put(key, null));
+        gone(system).forEach(key -> put(key, null));
     }
 
     /** Drops what cannot arrive any more. In memory until {@link #save}. */
     synchronized void tidy() {
-        drop(this::isOver);
+        knownSystems().forEach(this::tidy);
     }
 
-    private void drop(BiPredicate<ObjectKey, LedgerEntry> which) {
-        List<ObjectKey> keys = entries.entrySet().stream()
-                .filter(e -> which.test(e.getKey(), e.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
-        keys.forEach(entries::remove);
-        unsaved.addAll(keys);
+    /** As {@link #tidy()}, at one system. */
+    synchronized void tidy(URI system) {
+        gone(system).forEach(key -> change(key, UnaryOperator.identity()));
     }
 
     private void change(ObjectKey key, UnaryOperator<LedgerEntry> change) {
         LedgerEntry before = entries.get(key);
         if (before != null) {
             LedgerEntry after = change.apply(before);
-            if (isOver(key, after)) {
-                entries.remove(key);
-            } else {
-                entries.put(key, after);
-            }
-            if (!after.equals(before) || !entries.containsKey(key)) {
-                unsaved.add(key);
-            }
+            put(key, isOver(key, after) ? null : after);
         }
+    }
+
+    /** The one place where entries change; null removes one. */
+    private void put(ObjectKey key, @Nullable LedgerEntry after) {
+        LedgerEntry before = after == null ? entries.remove(key) : entries.put(key, after);
+        if (Objects.equals(before, after)) {
+            return;
+        }
+        unsaved.add(key);
+        if (before != null) {
+            index(before.system()).remove(key);
+        }
+        if (after != null) {
+            index(after.system()).add(key, after);
+        }
+        if (before != null && after != null && !before.system().equals(after.system())) {
+            index(before.system()).baseline(null);
+            index(after.system()).baseline(null);
+        }
+        if (before != null && index(before.system()).isEmpty()) {
+            systems.remove(before.system());
+        }
+    }
+
+    private SystemEntries index(URI system) {
+        return systems.computeIfAbsent(system, _ -> new SystemEntries());
+    }
+
+    private SystemEntries at(URI system) {
+        SystemEntries known = systems.get(system);
+        return known == null ? new SystemEntries() : known;
     }
 
     /** Whether nothing of it can appear any more, or nobody could see it. */
@@ -270,17 +337,31 @@ final class Ledger {
         return entry.isGone() && !(key.kind().isReadable() && entry.requests().mayArrive(clock.instant()));
     }
 
-    /** Writes to the disk what has changed. */
-    synchronized void save() {
-        if (unsaved.isEmpty()) {
-            return;
-        }
+    /** Writes to the disk what has changed. Other systems go on meanwhile, and the next write takes all their changes together. */
+    void save() {
+        saving.lock();
+        Set<ObjectKey> changed = takeUnsaved();
         try {
-            store.write(entries, unsaved);
-            unsaved.clear();
+            if (!changed.isEmpty()) {
+                store.write(entries, changed);
+                changed = Set.of();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("the ledger cannot be written", e);
+        } finally {
+            keepUnsaved(changed);
+            saving.unlock();
         }
+    }
+
+    private synchronized Set<ObjectKey> takeUnsaved() {
+        Set<ObjectKey> changed = unsaved;
+        unsaved = new HashSet<>();
+        return changed;
+    }
+
+    private synchronized void keepUnsaved(Set<ObjectKey> keys) {
+        unsaved.addAll(keys);
     }
 
     /** What an object is while no change is under way; empty if it is not wanted then. */

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param accepted what the system accepted; null while that is in doubt
  * @param settled what the object is by the last change that its system accepted as a whole; null if it was not in that
  * @param borrowed null for an object that is not borrowed
+ * @param identifier what the system assigned to it; null if that is not known
  */
 record LedgerEntry(
         URI system,
@@ -34,7 +35,8 @@ record LedgerEntry(
         @Nullable ObjectNode settled,
         @Nullable Borrowed borrowed,
         boolean isGone,
-        Requests requests) {
+        Requests requests,
+        @Nullable JsonNode identifier) {
 
     /**
      * An object of somebody else.
@@ -64,45 +66,55 @@ record LedgerEntry(
     static LedgerEntry first(WantedObject object, @Nullable ObjectNode found) {
         Borrowed borrowed = found == null ? null : new Borrowed(found, List.of(object.body()));
         return new LedgerEntry(
-                object.system(), object.origin(), null, null, borrowed, false, Requests.ANSWERED.begun());
+                object.system(), object.origin(), null, null, borrowed, false, Requests.ANSWERED.begun(), null);
     }
 
     /** It is about to be sent again; what its system holds is in doubt from now on. */
     LedgerEntry claimed(WantedObject object) {
         Borrowed present = borrowed == null ? null : borrowed.with(object.body());
-        return new LedgerEntry(object.system(), object.origin(), null, settled, present, false, requests.begun());
+        return new LedgerEntry(
+                object.system(), object.origin(), null, settled, present, false, requests.begun(), identifier);
     }
 
     /** It was not there, and was not sent after all. What is there under its name from now on was made by somebody else. */
     LedgerEntry unsent() {
-        return new LedgerEntry(system, origin, null, null, null, true, requests.ended());
+        return new LedgerEntry(system, origin, null, null, null, true, requests.ended(), null);
     }
 
     LedgerEntry accepted(ObjectNode body, Instant now) {
-        return new LedgerEntry(system, origin, body, settled, borrowed, false, requests.answered(now));
+        return new LedgerEntry(system, origin, body, settled, borrowed, false, requests.answered(now), identifier);
     }
 
     /** The system may hold something else than it accepted. */
     LedgerEntry doubted() {
-        return new LedgerEntry(system, origin, null, settled, borrowed, false, requests);
+        return new LedgerEntry(system, origin, null, settled, borrowed, false, requests, identifier);
     }
 
     /** The system does not hold it. If it is settled, it is about to be sent again. */
     LedgerEntry gone(Instant now) {
-        return new LedgerEntry(system, origin, null, settled, null, settled == null, requests.answered(now));
+        return new LedgerEntry(system, origin, null, settled, null, settled == null, requests.answered(now), null);
     }
 
     LedgerEntry settled(WantedObject object) {
-        return new LedgerEntry(system, object.origin(), accepted, object.body(), null, false, requests);
+        return new LedgerEntry(system, object.origin(), accepted, object.body(), null, false, requests, identifier);
     }
 
     /** The system accepted a change as a whole, and this was not in it. */
     LedgerEntry unsettled() {
-        return new LedgerEntry(system, origin, null, null, borrowed, borrowed == null, requests);
+        return new LedgerEntry(system, origin, null, null, borrowed, borrowed == null, requests, identifier);
     }
 
     LedgerEntry with(Requests other) {
-        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, other);
+        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, other, identifier);
+    }
+
+    LedgerEntry identified(JsonNode assigned) {
+        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, requests, assigned);
+    }
+
+    /** Whether a change that does not touch the object has nothing to do for it. */
+    boolean isSteady() {
+        return isGone || (borrowed == null && settled != null && isSame(settled, accepted));
     }
 
     /** Whether the system is known to have accepted exactly this. */

@@ -51,6 +51,9 @@ final class LedgerJson {
                     .putArray("sent")
                     .addAll(borrowed.sent());
         }
+        if (entry.identifier() != null) {
+            object.set("identifier", entry.identifier());
+        }
         if (entry.isGone()) {
             object.put("gone", true);
         }
@@ -88,7 +91,8 @@ final class LedgerJson {
                 object.has("late-until")
                         ? new Requests(
                                 false, Instant.parse(object.path("late-until").asText()))
-                        : Requests.ANSWERED);
+                        : Requests.ANSWERED,
+                object.get("identifier"));
     }
 
     private static @Nullable ObjectNode body(JsonNode member) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class Ledgers {
     private final InstantSource clock;
     private final Map<TargetId, Ledger> ledgers = new ConcurrentSkipListMap<>();
     private final NavigableMap<ObjectKey, TargetId> owners = new ConcurrentSkipListMap<>();
+    private final Map<ObjectKey, LedgerEntry> unverified = new ConcurrentHashMap<>();
 
     private Ledgers(List<TargetId> targets, Function<TargetId, LedgerStore> stores, InstantSource clock)
             throws IOException {
@@ -61,7 +63,9 @@ final class Ledgers {
 
     /** See {@link LedgerStore#restored}. */
     Map<ObjectKey, LedgerEntry> restored(TargetId target) throws IOException {
-        return stores.apply(target).restored();
+        Map<ObjectKey, LedgerEntry> restored = stores.apply(target).restored();
+        unverified.putAll(restored);
+        return restored;
     }
 
     /** The targets that have or had something somewhere. */
@@ -120,6 +124,7 @@ final class Ledgers {
         if (isOwn) {
             owners.put(key, target);
         }
+        unverified.remove(key);
         of(target).noteVerified(key, isOwn ? entry : null);
     }
 
@@ -153,5 +158,17 @@ final class Ledgers {
         if (ledger.knows(key)) {
             throw new BackendRefusedException(key + " belongs to target " + owner);
         }
+    }
+
+    /** The ledger of the target that claimed an object last. */
+    Optional<Ledger> owning(ObjectKey key) {
+        return Optional.ofNullable(owners.get(key)).map(this::of);
+    }
+
+    /** What a system assigned to an object. An entry from a backup counts until it is verified, which needs its identifier. */
+    Optional<JsonNode> identifier(ObjectKey key) {
+        return owning(key)
+                .flatMap(ledger -> ledger.identifier(key))
+                .or(() -> Optional.ofNullable(unverified.get(key)).map(LedgerEntry::identifier));
     }
 }

@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.SystemsHealth;
+import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
@@ -11,10 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>A change is accepted here as a whole or not at all. After a refusal, what was accepted of it is taken back at once; when an
  * endpoint was out of reach, the client has {@code settleTime} to repeat the request, which then finds the rest to do, before the
  * part is taken back. A check in the background asks what is held and sends what is missing or different.
+ *
+ * <p>A system that converges in the background is only {@linkplain #assign assigned} its objects. The check then sends them, and nothing is
+ * taken back.
  */
 final class ManagedSystem implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ManagedSystem.class);
@@ -38,9 +44,13 @@ final class ManagedSystem implements AutoCloseable {
     private final Endpoints endpoints;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Map<TargetId, Unfinished> unfinished = new ConcurrentHashMap<>();
+    private final Map<TargetId, Assignment> assignments = new ConcurrentHashMap<>();
+    private final Map<TargetId, Recovery> recoveries = new ConcurrentHashMap<>();
+    /** The targets with an assignment since the start. The ledger of another may be behind its configuration, so it is not repaired. */
+    private final Set<TargetId> assigned = ConcurrentHashMap.newKeySet();
 
     /** A change that an endpoint out of reach has not accepted yet. */
-    private record Unfinished(List<WantedObject> wanted, Instant until) {}
+    private record Unfinished(Goal goal, Instant until) {}
 
     /** @param isForgotten whether it may be left with what it holds when nobody needs it any more and it does not answer */
     ManagedSystem(
@@ -62,22 +72,17 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     /** Makes the system and what is behind it hold exactly these objects of a target. */
-    void apply(TargetId target, List<WantedObject> wanted) throws BackendException {
+    void apply(TargetId target, List<WantedObject> wanted, Optional<TransactionInfo> transaction)
+            throws BackendException {
         Ledger ledger = ledgers.of(target);
         lock.lock();
         try {
-            boolean isSpared = false;
-            if (wanted.isEmpty()) {
-                clear(target);
-            } else {
-                isSpared = !endpoints.drive(target, wanted);
-            }
-            ledger.settle(address, wanted);
+            boolean isTold = reach(target, ledger.goal(address, wanted, transaction));
             unfinished.remove(target);
-            if (isSpared) {
-                health.spared(target, address);
+            if (isTold) {
+                health.changed(target, address, readiness(wanted));
             } else {
-                health.changed(target, address, null);
+                health.spared(target, address);
             }
         } catch (BackendRefusedException e) {
             unfinished.remove(target);
@@ -85,11 +90,157 @@ final class ManagedSystem implements AutoCloseable {
             takeBack(target);
             throw e;
         } catch (BackendUnavailableException e) {
-            unfinished.put(target, new Unfinished(wanted, clock.instant().plus(settleTime)));
+            unfinished.put(
+                    target,
+                    new Unfinished(
+                            Goal.whole(wanted, transaction), clock.instant().plus(settleTime)));
             health.changed(target, address, e);
             throw e;
         } finally {
             saveAndUnlock(ledger);
+        }
+    }
+
+    /** Answers whether the system itself had to be told anything. */
+    private boolean reach(TargetId target, Goal goal) throws BackendException {
+        boolean isTold = true;
+        if (goal.all().isEmpty()) {
+            clear(target, goal);
+        } else {
+            isTold = endpoints.drive(target, goal);
+        }
+        ledgers.of(target).settle(address, goal);
+        return isTold;
+    }
+
+    /** Why the system is not in sync although it holds these objects; null if it is. */
+    private @Nullable BackendException readiness(List<WantedObject> wanted) {
+        try {
+            return wanted.isEmpty()
+                    ? null
+                    : client.notReady(address, wanted)
+                            .map(reason -> new BackendUnavailableException("accepted, not ready yet: " + reason))
+                            .orElse(null);
+        } catch (BackendException e) {
+            return e;
+        }
+    }
+
+    /** Whether the system has accepted exactly these objects, with no change under way. Does not wait for the lock. */
+    boolean holds(TargetId target, List<WantedObject> wanted) {
+        return !isUnfinished(target)
+                && ledgers.of(target).goal(address, wanted, Optional.empty()).isReached();
+    }
+
+    /**
+     * Leaves it to the next check to make the system hold these objects. Does not wait for the lock.
+     *
+     * @param refusal why the configuration cannot be translated for the system; null if it can
+     * @return whether there is something new to do
+     */
+    boolean assign(
+            TargetId target,
+            List<WantedObject> wanted,
+            Optional<TransactionInfo> transaction,
+            @Nullable BackendRefusedException refusal) {
+        synchronized (assignments) {
+            Assignment before = assignments.get(target);
+            boolean isSame = before == null
+                    ? holds(target, wanted)
+                    : before.isTranslated() && before.wanted().equals(wanted);
+            if (isSame && refusal == null && !recoveries.containsKey(target)) {
+                return false;
+            }
+            var assignment = new Assignment(wanted, transaction, refusal == null);
+            if (before != null && client.wantsEachTransaction(address)) {
+                assignment.follow(before);
+            }
+            assignments.put(target, assignment);
+            assigned.add(target);
+            if (refusal == null) {
+                health.pending(target, address);
+            } else {
+                health.changed(target, address, refusal);
+            }
+            return refusal == null;
+        }
+    }
+
+    /** Leaves it to the next check to {@link #recover}. */
+    void assign(TargetId target, Recovery recovery) {
+        recoveries.put(target, recovery);
+    }
+
+    /** Carries out an assignment. Its outcome is not reported if a newer one has come meanwhile. */
+    @SuppressWarnings("ReferenceEquality")
+    private void converge(TargetId target, Assignment assignment) {
+        BackendException failure;
+        boolean isReached = false;
+        try {
+            Recovery recovery = recoveries.get(target);
+            if (recovery != null) {
+                recover(target, recovery, !assignment.wanted().isEmpty());
+                recoveries.remove(target);
+            }
+            for (Assignment earlier : assignment.earlier()) {
+                reachEarlier(target, earlier);
+            }
+            if (!reach(target, assignment)) {
+                repair(target); // in sync needs evidence
+            }
+            isReached = true;
+            failure = readiness(assignment.wanted());
+        } catch (BackendRefusedException e) {
+            failure = e;
+            compareQuietly(target);
+        } catch (BackendException e) {
+            failure = e;
+        }
+        synchronized (assignments) {
+            if (assignments.get(target) == assignment) {
+                if (isReached) {
+                    assignments.remove(target);
+                }
+                if (isReached && assignment.wanted().isEmpty()) {
+                    health.remove(target, address);
+                } else {
+                    health.changed(target, address, failure);
+                }
+            }
+        }
+    }
+
+    private boolean reach(TargetId target, Assignment assignment) throws BackendException {
+        boolean isTold = reach(target, ledgers.of(target).goal(address, assignment.wanted(), assignment.transaction()));
+        assignment.done();
+        return isTold;
+    }
+
+    /** What is refused of it and still wanted is refused again with the newest assignment. */
+    private void reachEarlier(TargetId target, Assignment earlier) throws BackendException {
+        try {
+            reach(target, earlier);
+        } catch (BackendRefusedException e) {
+            earlier.done();
+        }
+    }
+
+    /** Whether a target may use this system. */
+    boolean isAllowed(TargetId target) {
+        try {
+            endpoints.require(target, List.of(address));
+            return true;
+        } catch (BackendRefusedException e) {
+            return false;
+        }
+    }
+
+    /** One refused object does not keep drift in the others from being found; the next round repairs it. */
+    private void compareQuietly(TargetId target) {
+        try {
+            endpoints.compare(target);
+        } catch (BackendException e) {
+            log.atDebug().addKeyValue("reason", e.reason()).log("system not compared");
         }
     }
 
@@ -103,7 +254,9 @@ final class ManagedSystem implements AutoCloseable {
         try {
             endpoints.require(target, recovery.endpoints());
             recovery.find(target, client, ledgers);
-            health.checked(target, address, null);
+            if (!assignments.containsKey(target)) {
+                health.checked(target, address, null);
+            }
         } catch (BackendException e) {
             health.changed(target, address, e);
             if (isNeeded) {
@@ -118,7 +271,7 @@ final class ManagedSystem implements AutoCloseable {
 
     /** Whether a change of the target still waits for this system. Does not wait for the lock. */
     boolean isUnfinished(TargetId target) {
-        return unfinished.containsKey(target);
+        return unfinished.containsKey(target) || assignments.containsKey(target);
     }
 
     /** Leaves what the system holds of a target as it is, and forgets it. */
@@ -127,6 +280,8 @@ final class ManagedSystem implements AutoCloseable {
         lock.lock();
         try {
             unfinished.remove(target);
+            assignments.remove(target);
+            recoveries.remove(target);
             ledger.forget(address);
         } finally {
             saveAndUnlock(ledger);
@@ -158,9 +313,9 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     /** The target needs the system no more. If it does not answer, only an operator knows whether it is gone for good. */
-    private void clear(TargetId target) throws BackendException {
+    private void clear(TargetId target, Goal nothing) throws BackendException {
         try {
-            endpoints.drive(target, List.of());
+            endpoints.drive(target, nothing);
         } catch (BackendException e) {
             giveUp(target, e);
         }
@@ -190,7 +345,7 @@ final class ManagedSystem implements AutoCloseable {
     /** Goes back to the last change that was accepted; what cannot be taken back now, the check takes back later. */
     private void takeBack(TargetId target) {
         try {
-            endpoints.drive(target, ledgers.of(target).settled(address));
+            endpoints.drive(target, settled(target));
         } catch (BackendException e) {
             log.atWarn()
                     .addKeyValue("target", target)
@@ -199,22 +354,30 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
-    /** Compares what the system holds of each target, and repairs it. */
-    void check() {
+    /** Compares what the system holds of each target, and repairs it. Answers whether all is in sync. */
+    boolean check() {
+        boolean isInSync = true;
         for (TargetId target : targets()) {
             lock.lock(); // for each target anew: the lock is fair, so that a waiting change gets its turn in between
             try {
-                check(target);
+                Assignment assignment = assignments.get(target);
+                if (assignment == null) {
+                    isInSync &= (assigned.contains(target) || !client.convergesInBackground()) && check(target);
+                } else if (assignment.isTranslated()) {
+                    converge(target, assignment);
+                    isInSync = false; // the next check compares what the assignment did not touch
+                }
             } finally {
                 saveAndUnlock(ledgers.of(target));
             }
         }
+        return isInSync;
     }
 
-    private void check(TargetId target) {
+    private boolean check(TargetId target) {
         // Not if only a late request may still come: then the target has nothing to do with the system any more.
-        boolean isConcerned = !wanted(target).isEmpty()
-                || !ledgers.of(target).present(address).isEmpty();
+        boolean isConcerned =
+                !wanted(target).all().isEmpty() || ledgers.of(target).isPresent(address);
         BackendException failure = null;
         try {
             endpoints.findLate(target);
@@ -226,16 +389,20 @@ final class ManagedSystem implements AutoCloseable {
         } catch (BackendException e) {
             failure = failure == null ? e : failure;
         }
-        if (isConcerned) {
-            health.checked(target, address, failure);
+        failure = failure == null ? readiness(wanted(target).all()) : failure;
+        synchronized (assignments) {
+            if (isConcerned && !assignments.containsKey(target)) {
+                health.checked(target, address, failure);
+            }
         }
+        return failure == null && ledgers.of(target).gone(address).isEmpty();
     }
 
     /** The targets that have something here, are to have, or may still get something late. */
     Set<TargetId> targets() {
-        Set<TargetId> targets = new TreeSet<>();
+        Set<TargetId> targets = new TreeSet<>(assignments.keySet());
         for (TargetId target : ledgers.targets()) {
-            if (ledgers.of(target).knownSystems().contains(address)) {
+            if (ledgers.of(target).isKnown(address)) {
                 targets.add(target);
             }
         }
@@ -249,8 +416,9 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     private void repair(TargetId target) throws BackendException {
-        if (wanted(target).isEmpty()) {
-            clear(target);
+        Goal goal = wanted(target);
+        if (goal.all().isEmpty()) {
+            clear(target, goal);
         } else {
             endpoints.repair(target, () -> wanted(target), this::letChangesPass);
         }
@@ -264,12 +432,16 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     /** What the client asked for last, while it may come back for it; then what was accepted last. */
-    private List<WantedObject> wanted(TargetId target) {
+    private Goal wanted(TargetId target) {
         Unfinished change = unfinished.get(target);
         if (change != null && clock.instant().isBefore(change.until)) {
-            return change.wanted;
+            return change.goal;
         }
         unfinished.remove(target);
-        return ledgers.of(target).settled(address);
+        return settled(target);
+    }
+
+    private Goal settled(TargetId target) {
+        return Goal.whole(ledgers.of(target).settled(address), Optional.empty());
     }
 }

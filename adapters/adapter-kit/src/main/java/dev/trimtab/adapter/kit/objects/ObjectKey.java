@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.Comparator;
 
@@ -9,11 +11,24 @@ import java.util.Comparator;
  * @param endpoint where the object is configured: the system itself, or something behind it that has an address of its own
  */
 public record ObjectKey(ObjectKind kind, URI endpoint, String name) implements Comparable<ObjectKey> {
+    static final String REFERENCE = "trimtab:reference";
+
     private static final Comparator<ObjectKey> CREATION = Comparator.comparingInt(
                     (ObjectKey key) -> key.kind().order())
             .thenComparing(key -> key.kind().name())
             .thenComparing(ObjectKey::endpoint)
             .thenComparing(ObjectKey::name);
+
+    /** Stands in the body of another object for the identifier that the system assigns to this one. See {@link ClientContext#resolve}. */
+    public ObjectNode reference() {
+        ObjectNode reference = JsonNodeFactory.instance.objectNode();
+        reference
+                .putObject(REFERENCE)
+                .put("kind", kind.name())
+                .put("endpoint", endpoint.toString())
+                .put("name", name);
+        return reference;
+    }
 
     @Override
     public int compareTo(ObjectKey other) {

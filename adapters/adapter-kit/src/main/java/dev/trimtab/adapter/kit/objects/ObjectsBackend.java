@@ -8,8 +8,10 @@ import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.SystemsHealth;
+import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.net.URI;
@@ -18,6 +20,7 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,12 +47,15 @@ public final class ObjectsBackend implements Backend {
     private final Set<URI> forgotten;
     private final Ledgers ledgers;
     private final AllowedHosts hosts;
-    private final Map<URI, Watched> systems = new ConcurrentSkipListMap<>();
+    private final Map<URI, Watched> systems = new ConcurrentHashMap<>();
     private final Map<TargetId, Translator> translators = new ConcurrentHashMap<>();
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
     private final Map<TargetId, Map<URI, Recovery>> recoveries = new ConcurrentHashMap<>();
     /** What the systems that did not accept a target's last change were to hold, if that change was refused. */
     private final Map<TargetId, Map<URI, Attempt>> failed = new ConcurrentHashMap<>();
+
+    /** The systems that got a part of a target's last change, if they converge in the background. */
+    private final Map<TargetId, Set<URI>> assigned = new ConcurrentHashMap<>();
 
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
@@ -62,18 +68,6 @@ public final class ObjectsBackend implements Backend {
      * @param sources needed if there are violations: then the objects do not show all that the configuration asks for
      */
     private record Attempt(SystemPart part, List<Wanted> sources) {}
-
-    /** A system with its check in the background, and what it reported last. */
-    private static final class Watched {
-        private final ManagedSystem system;
-        private final Watch watch;
-        private volatile JsonNode report = MissingNode.getInstance();
-
-        private Watched(ManagedSystem system, ObjectsSettings settings, Consumer<Watched> check) {
-            this.system = system;
-            this.watch = new Watch(settings.checkInterval(), () -> check.accept(this));
-        }
-    }
 
     /**
      * A backend that does nothing until it is resumed.
@@ -139,14 +133,30 @@ public final class ObjectsBackend implements Backend {
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
         }
+        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake));
     }
 
     @Override
     public void apply(TargetId target, Configuration configuration) throws BackendException {
+        apply(target, configuration, Optional.empty());
+    }
+
+    @Override
+    public void apply(TargetId target, Configuration configuration, TransactionInfo transaction)
+            throws BackendException {
+        apply(target, configuration, Optional.of(transaction));
+    }
+
+    private void apply(TargetId target, Configuration configuration, Optional<TransactionInfo> transaction)
+            throws BackendException {
+        if (client.convergesInBackground()) {
+            assign(target, configuration, transaction);
+            return;
+        }
         Translator translator = translator(target);
         Map<URI, SystemPart> wanted = translator.translate(configuration.json());
         Map<URI, Attempt> before = failed.remove(target);
-        var change = new Change(target, wanted, ledgers.of(target), health, address -> watched(address).system);
+        var change = new Change(target, wanted, ledgers.of(target), health, this::watched, transaction);
         try {
             change.apply(recoveries.getOrDefault(target, new TreeMap<>()));
         } catch (BackendRefusedException e) {
@@ -164,6 +174,27 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
+    private void assign(TargetId target, Configuration configuration, Optional<TransactionInfo> transaction) {
+        Map<URI, SystemPart> wanted = translator(target).translate(configuration.json());
+        Set<URI> before = assigned.put(target, wanted.keySet());
+        new Change(target, wanted, ledgers.of(target), health, this::watched, transaction)
+                .assign(
+                        recoveries.getOrDefault(target, new TreeMap<>()),
+                        before == null ? ledgers.of(target).knownSystems() : before);
+        configurations.put(target, configuration.json());
+    }
+
+    @Override
+    public boolean wantsEachTransaction() {
+        return client.wantsEachTransaction();
+    }
+
+    @Override
+    public List<Preview> preview(TargetId target, Configuration configuration) {
+        return new Previews(client, target, ledgers.of(target), hosts)
+                .of(translator(target).fork().translate(configuration.json()));
+    }
+
     private Translator translator(TargetId target) {
         return translators.computeIfAbsent(target, _ -> new Translator(translation, ledgers.heldFor(target)));
     }
@@ -177,17 +208,18 @@ public final class ObjectsBackend implements Backend {
     public void release(TargetId target) {
         Set<URI> concerned = new TreeSet<>(ledgers.of(target).knownSystems());
         systems.forEach((address, watched) -> {
-            if (watched.system.isUnfinished(target)) {
+            if (watched.system().isUnfinished(target)) {
                 concerned.add(address);
             }
         });
-        concerned.forEach(address -> watched(address).system.release(target));
+        concerned.forEach(address -> watched(address).system().release(target));
         translators.remove(target);
         configurations.remove(target);
         recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));
         ledgers.of(target).save();
         recoveries.remove(target);
         failed.remove(target);
+        assigned.remove(target);
         health.retain(target, Set.of());
     }
 
@@ -227,14 +259,19 @@ public final class ObjectsBackend implements Backend {
                 .filter(system -> !known.contains(system))
                 .forEach(system -> log.atInfo().addKeyValue("system", system).log("system to forget holds nothing"));
         known.forEach(this::watched);
-        systems.values().forEach(system -> system.watch.start());
+        if (client.convergesInBackground()) {
+            accepted.forEach((target, configuration) -> assign(target, configuration, Optional.empty()));
+        }
+        systems.values().forEach(system -> system.watch().start());
         isResumed = true;
     }
 
     @Override
     public String state(TargetId target) {
         Map<URI, JsonNode> reports = new ConcurrentSkipListMap<>();
-        ledgers.of(target).presentSystems().forEach(address -> reports.put(address, watched(address).report));
+        ledgers.of(target)
+                .presentSystems()
+                .forEach(address -> reports.put(address, watched(address).report()));
         JsonNode configuration = configurations.getOrDefault(target, MissingNode.getInstance());
         ObjectNode state = translation.state(ConfigNode.root(configuration), reports);
         return state.set("trimtab-adapter:systems", health.systems(target)).toString();
@@ -248,57 +285,36 @@ public final class ObjectsBackend implements Backend {
     /** Breaks off what runs; when it returns, nothing writes a ledger any more. */
     @Override
     public synchronized void close() {
-        systems.values().forEach(system -> system.watch.stop());
+        systems.values().forEach(system -> system.watch().stop());
         client.close(); // what waits for an answer ends here
         if (isResumed) {
-            systems.values().forEach(system -> system.watch.close());
+            systems.values().forEach(system -> system.watch().close());
         }
-        systems.values().forEach(system -> system.system.close());
+        systems.values().forEach(system -> system.system().close());
         isResumed = false;
     }
 
-    private synchronized Watched watched(URI address) {
+    private Watched watched(URI address) {
+        Watched known = systems.get(address);
+        return known != null ? known : watch(address);
+    }
+
+    private synchronized Watched watch(URI address) {
         return systems.computeIfAbsent(address, _ -> {
             var system =
                     new ManagedSystem(address, forgotten.contains(address), settings, client, ledgers, health, hosts);
-            var watched = new Watched(system, settings, this::check);
+            var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {
-                watched.watch.start();
+                watched.watch().start();
             }
             return watched;
         });
     }
 
-    /** What a system reports is asked for after the check, while changes can go on. */
-    private void check(Watched watched) {
-        watched.system.check();
-        Set<TargetId> targets = watched.system.targets();
-        if (targets.stream().noneMatch(target -> mayUse(target, watched.system.address()))) {
-            return;
-        }
-        JsonNode report = report(watched.system.address());
-        if (!report.equals(watched.report)) {
-            watched.report = report;
-            targets.forEach(onStateChange);
-        }
-    }
-
-    private boolean mayUse(TargetId target, URI system) {
-        try {
-            hosts.require(target, system);
-            return true;
-        } catch (BackendRefusedException e) {
-            return false;
-        }
-    }
-
-    /** Nothing of a system that does not answer: what it said before would be taken for the present. */
-    private JsonNode report(URI system) {
-        try {
-            return client.report(system);
-        } catch (BackendException e) {
-            log.atDebug().addKeyValue("reason", e.reason()).log("system does not report");
-            return MissingNode.getInstance();
+    private void wake(URI address) {
+        Watched watched = systems.get(address);
+        if (watched != null) {
+            watched.wake();
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,10 @@ final class Recovery {
         for (var endpoint : readable().entrySet()) {
             held.putAll(client.read(endpoint.getKey(), endpoint.getValue()));
         }
-        restored.forEach((key, entry) -> ledgers.verified(target, key, verified(key, entry, held.get(key), client)));
+        Map<ObjectKey, @Nullable LedgerEntry> verdicts =
+                new HashMap<>(); // all first: an object is compared by the identifiers of others
+        restored.forEach((key, entry) -> verdicts.put(key, verified(key, entry, held.get(key), client)));
+        verdicts.forEach((key, entry) -> ledgers.verified(target, key, entry));
         versions.forEach((key, sent) -> {
             JsonNode present = held.get(key);
             if (present == null) {

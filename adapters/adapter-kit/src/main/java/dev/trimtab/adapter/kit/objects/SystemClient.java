@@ -3,10 +3,12 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.TransactionInfo;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -66,6 +68,67 @@ public interface SystemClient extends AutoCloseable {
     /** What a system reports besides; {@link Translation#state} makes state of it. Asked after each check. */
     default JsonNode report(URI system) throws BackendException {
         return MissingNode.getInstance();
+    }
+
+    /** Called once, before any other call but {@link #kinds}. */
+    default void attach(ClientContext context) {}
+
+    /**
+     * Begins the writes of one change at an endpoint. Not called if there is nothing to write.
+     *
+     * @param transaction empty for a repair, and if the server does not say
+     * @return empty if each write stands alone; then {@link #put} and {@link #delete} are called
+     */
+    default Optional<Batch> begin(URI endpoint, Optional<TransactionInfo> transaction) throws BackendException {
+        return Optional.empty();
+    }
+
+    /** See {@link dev.trimtab.adapter.kit.Backend#wantsEachTransaction}. */
+    default boolean wantsEachTransaction() {
+        return false;
+    }
+
+    /** Whether a system that {@linkplain #convergesInBackground converges in the background} gets each transaction, or only the newest. */
+    default boolean wantsEachTransaction(URI system) {
+        return wantsEachTransaction();
+    }
+
+    /**
+     * What these writes would change, for people. Has no side effects and shows no secret. May be called during a change.
+     *
+     * @return empty to let the kit list the names of the objects; an empty text if nothing would change
+     */
+    default Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+            throws BackendException {
+        return Optional.empty();
+    }
+
+    /**
+     * Why a system that has accepted these objects is not ready yet; empty if it is ready. Until then its status is {@code waiting}.
+     * Asked after each change and each check.
+     */
+    default Optional<String> notReady(URI system, List<WantedObject> wanted) throws BackendException {
+        return Optional.empty();
+    }
+
+    /**
+     * Whether the client watches a system at this moment and calls {@link ClientContext#changed} for it. The kit then does not poll it
+     * while all is well, apart from a check every ten minutes. Returns at once.
+     */
+    default boolean isWatching(URI system) {
+        return false;
+    }
+
+    /** No target has objects at a system any more: connections and watches can be closed. A later change may use it again. */
+    default void disconnect(URI system) {}
+
+    /**
+     * Whether each system converges on its own, in the background. A change is then accepted without waiting for any system, and the
+     * status of each says how far it is. Nothing is rolled back: a refused object is tried again later, and the other objects are written.
+     * An object must not move from one system to another. Source: ADR 47.
+     */
+    default boolean convergesInBackground() {
+        return false;
     }
 
     @Override

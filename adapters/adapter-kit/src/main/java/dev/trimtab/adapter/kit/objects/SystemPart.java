@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one system is to hold of a configuration. Not thread-safe.
@@ -19,6 +21,13 @@ import java.util.TreeMap;
 record SystemPart(SortedMap<ObjectKey, WantedObject> objects, Set<Path> served, List<Violation> violations) {
     SystemPart() {
         this(new TreeMap<>(), new HashSet<>(), new ArrayList<>());
+    }
+
+    /** Why the system gets nothing of the configuration; null if there are no violations. */
+    @Nullable BackendRefusedException refusal() {
+        return violations.isEmpty()
+                ? null
+                : new BackendRefusedException(String.valueOf(new UntranslatableException(violations).getMessage()));
     }
 
     /** Whether the system serves a node or one above it. */

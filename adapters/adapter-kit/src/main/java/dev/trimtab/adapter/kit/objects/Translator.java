@@ -46,6 +46,13 @@ final class Translator {
         this.held = held;
     }
 
+    /** A translator that goes on from here without changing this one. */
+    synchronized Translator fork() {
+        var fork = new Translator(translation, held);
+        fork.parts = parts;
+        return fork;
+    }
+
     /** What each system is to hold; a mistake at one is no matter of the others. */
     synchronized Map<URI, SystemPart> translate(JsonNode configuration) {
         ConfigNode root = ConfigNode.root(configuration);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** Collects what the systems are to hold for a part of a configuration. Not thread-safe. */
 public final class Wanted {
     /** Stands for the system of what could not be translated so far that its system is known. */
-    private static final URI UNKNOWN = URI.create("system:unknown");
+    static final URI UNKNOWN = URI.create("system:unknown");
 
     private final Map<URI, SystemPart> systems = new TreeMap<>();
     private final Map<ObjectKey, Path> origins = new HashMap<>();

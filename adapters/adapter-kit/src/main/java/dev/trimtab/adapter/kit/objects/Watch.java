@@ -1,22 +1,28 @@
 package dev.trimtab.adapter.kit.objects;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a check at once and then again and again, with a pause in between, until it is closed. */
+/** Runs a check at once, then whenever it is woken or a pause is over, until it is closed. */
 final class Watch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Watch.class);
 
     private final Duration pause;
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final Semaphore wakeUps = new Semaphore(0);
     private final Thread thread;
+    private volatile boolean isStopped;
 
     Watch(Duration pause, Runnable check) {
         this.pause = pause;
         this.thread = Thread.ofVirtual().name("system-check").unstarted(() -> run(check));
+    }
+
+    /** Ends the present pause, or skips the next one. */
+    void wake() {
+        wakeUps.release();
     }
 
     void start() {
@@ -25,7 +31,8 @@ final class Watch implements AutoCloseable {
 
     /** Lets a check that runs come to its end; none begins after this. */
     void stop() {
-        stopped.countDown();
+        isStopped = true;
+        wake();
     }
 
     /** {@link #stop}, and waits for the end of a check that runs. */
@@ -41,9 +48,12 @@ final class Watch implements AutoCloseable {
 
     private void run(Runnable check) {
         try {
-            do {
+            while (!isStopped) {
                 runOnce(check);
-            } while (!stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS));
+                if (wakeUps.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+                    wakeUps.drainPermits();
+                }
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.SelfSignedCertificate;
@@ -15,8 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,9 +49,28 @@ class AuthoritiesTest {
         var manager = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         manager.init(keys, PASSWORD);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(manager.getKeyManagers(), null, null);
+        keys.setCertificateEntry("client", other.cert());
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(keys);
+        context.init(manager.getKeyManagers(), trust.getTrustManagers(), null);
         system = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        system.setHttpsConfigurator(new HttpsConfigurator(context));
+        system.setHttpsConfigurator(new HttpsConfigurator(context) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                SSLParameters tls = context.getDefaultSSLParameters();
+                tls.setWantClientAuth(true);
+                parameters.setSSLParameters(tls);
+            }
+        });
+        system.createContext("/client", exchange -> {
+            X509Certificate client =
+                    (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
+            exchange.getResponseHeaders().add("Serial", client.getSerialNumber().toString());
+            exchange.getResponseHeaders()
+                    .add("ETag", exchange.getRequestHeaders().getFirst("If-Match"));
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
         system.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
@@ -81,6 +106,25 @@ class AuthoritiesTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Authorities.of(empty))
                 .withMessageContaining("ca.crt");
+    }
+
+    @Test
+    void clientShowsItsCertificateAndHeadersGoBothWays(@TempDir Path folder) throws Exception {
+        Files.copy(own.certificate().toPath(), folder.resolve("ca.crt"));
+        Files.copy(other.certificate().toPath(), folder.resolve("tls.crt"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Authorities.ofCredentials(folder))
+                .withMessageContaining("tls.key");
+        Files.copy(other.privateKey().toPath(), folder.resolve("tls.key"));
+
+        try (var http = new JsonHttp(HttpPatience.defaults(), Login.NONE, Authorities.ofCredentials(folder))) {
+            URI uri = URI.create("https://localhost:" + system.getAddress().getPort() + "/client");
+            Answer answer = http.sendWithHeaders("GET", uri, null, Map.of("If-Match", "7"));
+
+            assertThat(answer.header("serial"))
+                    .contains(other.cert().getSerialNumber().toString());
+            assertThat(answer.header("etag")).contains("7");
+        }
     }
 
     private int status(Authorities authorities) throws Exception {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,7 +94,7 @@ class LedgerTest {
 
         ledger.noteAccepted(WANTED);
         assertThat(ledger.originals(SYSTEM)).hasSize(1);
-        ledger.settle(SYSTEM, List.of(WANTED));
+        ledger.settle(SYSTEM, Goal.whole(List.of(WANTED), Optional.empty()));
         assertThat(ledger.originals(SYSTEM)).isEmpty();
         assertThat(ledger.settled(SYSTEM)).containsExactly(WANTED);
     }

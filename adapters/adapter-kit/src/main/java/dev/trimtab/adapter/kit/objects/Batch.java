@@ -1,0 +1,23 @@
+package dev.trimtab.adapter.kit.objects;
+
+import dev.trimtab.adapter.kit.BackendException;
+
+/**
+ * The writes of one change at one endpoint. No write counts as accepted before {@link #commit} returns. For one thread.
+ *
+ * <p>A client may collect the writes and send them in {@code commit}, or send each at once.
+ */
+public interface Batch extends AutoCloseable {
+    /** As {@link SystemClient#put}. */
+    void put(WantedObject object, boolean isKnown) throws BackendException;
+
+    /** As {@link SystemClient#delete}. */
+    void delete(ObjectKey key) throws BackendException;
+
+    /** Returns when the system has accepted all writes. */
+    void commit() throws BackendException;
+
+    /** Always called last, also after a failure. Drops what was not committed. */
+    @Override
+    default void close() {}
+}

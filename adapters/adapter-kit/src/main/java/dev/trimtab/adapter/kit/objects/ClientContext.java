@@ -1,0 +1,40 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import java.net.URI;
+import java.util.Optional;
+
+/** What the kit offers a {@link SystemClient}. Thread-safe; no call waits for a system. */
+public interface ClientContext {
+    /** The identifier that the system assigned to an object. Empty if it is not known, or if the object was found missing. */
+    Optional<JsonNode> identifier(ObjectKey key);
+
+    /**
+     * Keeps the identifier of an object in the ledger. Call it in {@link SystemClient#put} or {@link SystemClient#read}. Does nothing
+     * for an object that the adapter has not begun to write.
+     *
+     * <p>An answer can be lost. So a client looks for an object without an identifier by its name before it creates it.
+     */
+    void identify(ObjectKey key, JsonNode identifier);
+
+    /**
+     * A copy of a body with the identifier in place of each {@link ObjectKey#reference}.
+     *
+     * @throws BackendUnavailableException if an object that it refers to has no identifier
+     */
+    ObjectNode resolve(ObjectNode body) throws BackendUnavailableException;
+
+    /** The default of {@link SystemClient#isHeld}, after {@link #resolve}. False if that fails. */
+    default boolean isHeld(JsonNode sent, JsonNode held) {
+        try {
+            return Holding.isHeld(sent instanceof ObjectNode body ? resolve(body) : sent, held);
+        } catch (BackendUnavailableException e) {
+            return false;
+        }
+    }
+
+    /** Something changed at a system, or its watch broke. The kit checks it soon; calls that come meanwhile are merged. */
+    void changed(URI system);
+}

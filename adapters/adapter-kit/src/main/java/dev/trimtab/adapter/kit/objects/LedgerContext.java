@@ -1,0 +1,69 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** A client's context that keeps identifiers in the ledgers. */
+final class LedgerContext implements ClientContext {
+    private final Ledgers ledgers;
+    private final Map<String, ObjectKind> kinds;
+    private final Consumer<URI> onChange;
+
+    LedgerContext(Ledgers ledgers, List<ObjectKind> kinds, Consumer<URI> onChange) {
+        this.ledgers = ledgers;
+        this.kinds = kinds.stream().collect(Collectors.toMap(ObjectKind::name, kind -> kind));
+        this.onChange = onChange;
+    }
+
+    @Override
+    public Optional<JsonNode> identifier(ObjectKey key) {
+        return ledgers.identifier(key);
+    }
+
+    @Override
+    public void identify(ObjectKey key, JsonNode identifier) {
+        ledgers.owning(key).ifPresent(ledger -> ledger.identify(key, identifier));
+    }
+
+    @Override
+    public ObjectNode resolve(ObjectNode body) throws BackendUnavailableException {
+        ObjectNode copy = body.objectNode();
+        for (var member : body.properties()) {
+            copy.set(member.getKey(), resolved(member.getValue()));
+        }
+        return copy;
+    }
+
+    private JsonNode resolved(JsonNode node) throws BackendUnavailableException {
+        if (node instanceof ArrayNode array) {
+            ArrayNode copy = array.arrayNode();
+            for (JsonNode element : array) {
+                copy.add(resolved(element));
+            }
+            return copy;
+        }
+        JsonNode reference = node.path(ObjectKey.REFERENCE);
+        ObjectKind kind = kinds.get(reference.path("kind").asText());
+        if (kind == null) {
+            return node instanceof ObjectNode object ? resolve(object) : node;
+        }
+        var key = new ObjectKey(
+                kind,
+                URI.create(reference.path("endpoint").asText()),
+                reference.path("name").asText());
+        return identifier(key).orElseThrow(() -> new BackendUnavailableException(key + " has no identifier yet"));
+    }
+
+    @Override
+    public void changed(URI system) {
+        onChange.accept(system);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.trimtab.adapter.kit.objects;
+
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Preview;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Says what a translation would change at its systems. Changes neither them nor the ledger. */
+final class Previews {
+    private final SystemClient client;
+    private final TargetId target;
+    private final Ledger ledger;
+    private final AllowedHosts hosts;
+
+    Previews(SystemClient client, TargetId target, Ledger ledger, AllowedHosts hosts) {
+        this.target = target;
+        this.hosts = hosts;
+        this.client = client;
+        this.ledger = ledger;
+    }
+
+    List<Preview> of(Map<URI, SystemPart> wanted) {
+        Set<URI> systems = new TreeSet<>(wanted.keySet());
+        systems.addAll(ledger.presentSystems());
+        List<Preview> previews = new ArrayList<>();
+        for (URI system : systems) {
+            BackendRefusedException refusal =
+                    wanted.getOrDefault(system, new SystemPart()).refusal();
+            try {
+                String text = refusal != null ? refusal.reason() : text(system, Change.objects(wanted, ledger, system));
+                if (!text.isEmpty()) {
+                    previews.add(new Preview(system.toString(), text, refusal != null));
+                }
+            } catch (BackendException e) {
+                boolean isRefusal = e instanceof BackendRefusedException;
+                previews.add(new Preview(system.toString(), (isRefusal ? "" : "no preview: ") + e.reason(), isRefusal));
+            }
+        }
+        return previews;
+    }
+
+    private String text(URI system, List<WantedObject> wanted) throws BackendException {
+        Goal goal = ledger.goal(system, wanted, Optional.empty());
+        Plan plan =
+                Plan.of(goal.objects(), List.of(), ledger.present(system, goal).reversed(), ledger);
+        Set<URI> endpoints = new TreeSet<>();
+        plan.puts().forEach(object -> endpoints.add(object.key().endpoint()));
+        plan.deletes().forEach(key -> endpoints.add(key.endpoint()));
+        var text = new StringBuilder();
+        for (URI endpoint : endpoints) {
+            hosts.require(target, endpoint);
+            List<WantedObject> puts = plan.puts().stream()
+                    .filter(object -> object.key().endpoint().equals(endpoint))
+                    .toList();
+            List<ObjectKey> deletes = plan.deletes().stream()
+                    .filter(key -> key.endpoint().equals(endpoint))
+                    .toList();
+            text.append(client.preview(endpoint, puts, deletes).orElseGet(() -> names(puts, deletes)));
+        }
+        return text.toString();
+    }
+
+    /** No bodies: they may have secrets. */
+    private String names(List<WantedObject> puts, List<ObjectKey> deletes) {
+        Set<ObjectKey> missing = ledger.missing(puts);
+        var text = new StringBuilder();
+        puts.forEach(object -> text.append(missing.contains(object.key()) ? "create " : "update ")
+                .append(object.key())
+                .append('\n'));
+        deletes.forEach(key -> text.append("delete ").append(key).append('\n'));
+        return text.toString();
+    }
+}

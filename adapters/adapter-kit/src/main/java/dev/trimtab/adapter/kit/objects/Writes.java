@@ -1,0 +1,93 @@
+package dev.trimtab.adapter.kit.objects;
+
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.TransactionInfo;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the writes of one change to one endpoint, in a {@link Batch} if the client has one, and notes their outcome in the ledger. */
+final class Writes implements AutoCloseable {
+    private final SystemClient client;
+    private final Ledger ledger;
+    private final @Nullable Batch batch;
+    private final List<ObjectKey> puts = new ArrayList<>();
+    private final List<ObjectKey> deletes = new ArrayList<>();
+    private final List<Runnable> notes = new ArrayList<>();
+
+    Writes(SystemClient client, Ledger ledger, URI endpoint, Optional<TransactionInfo> transaction)
+            throws BackendException {
+        this.client = client;
+        this.ledger = ledger;
+        this.batch = client.begin(endpoint, transaction).orElse(null);
+    }
+
+    void put(WantedObject object, boolean isKnown) throws BackendException {
+        try {
+            if (batch == null) {
+                client.put(object, isKnown);
+            } else {
+                batch.put(object, isKnown);
+                puts.add(object.key());
+            }
+        } catch (BackendRefusedException e) {
+            noteLate(object.key());
+            throw e;
+        } catch (BackendUnavailableException | RuntimeException e) {
+            ledger.noteLost(object.key());
+            throw e;
+        }
+        noteLate(object.key());
+    }
+
+    /** The last answer, also a refusal, says nothing of an attempt before it that got none. */
+    private void noteLate(ObjectKey key) {
+        if (client.mayArriveLate(key)) {
+            ledger.noteLost(key);
+        }
+    }
+
+    void delete(ObjectKey key) throws BackendException {
+        if (batch == null) {
+            client.delete(key);
+        } else {
+            deletes.add(key);
+            batch.delete(key);
+        }
+    }
+
+    /** Runs a note as soon as the writes so far are accepted. */
+    void whenAccepted(Runnable note) {
+        if (batch == null) {
+            note.run();
+        } else {
+            notes.add(note);
+        }
+    }
+
+    void commit() throws BackendException {
+        if (batch == null) {
+            return;
+        }
+        try {
+            batch.commit();
+        } catch (BackendUnavailableException | RuntimeException e) {
+            puts.forEach(ledger::noteLost);
+            throw e;
+        }
+        deletes.clear();
+        notes.forEach(Runnable::run);
+    }
+
+    @Override
+    public void close() {
+        deletes.forEach(ledger::doubt);
+        if (batch != null) {
+            batch.close();
+        }
+    }
+}
