@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>trimtab-workflow</artifactId>
-  <name>Trimtab: workflow engine</name>
+  <name>Trimtab: workflows</name>
 
   <properties>
     <!-- Tests read it, so they run again when it changes. -->
@@ -18,6 +18,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-documents</artifactId>

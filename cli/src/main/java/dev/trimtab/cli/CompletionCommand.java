@@ -1,5 +1,7 @@
 package dev.trimtab.cli;
 
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Terminal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 

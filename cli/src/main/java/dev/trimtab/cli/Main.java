@@ -1,8 +1,36 @@
 package dev.trimtab.cli;
 
+import dev.trimtab.cli.account.AccountsCommand;
+import dev.trimtab.cli.account.LoginCommand;
+import dev.trimtab.cli.account.PasswordCommand;
+import dev.trimtab.cli.account.PolicyCommand;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Failures;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.config.ApplyCommand;
+import dev.trimtab.cli.config.DeleteCommand;
+import dev.trimtab.cli.config.DiffCommand;
+import dev.trimtab.cli.config.EditCommand;
+import dev.trimtab.cli.config.ExplainCommand;
+import dev.trimtab.cli.config.GetCommand;
+import dev.trimtab.cli.config.PickCommand;
+import dev.trimtab.cli.config.SetCommand;
+import dev.trimtab.cli.history.AuditCommand;
+import dev.trimtab.cli.history.BlameCommand;
+import dev.trimtab.cli.history.CompareCommand;
+import dev.trimtab.cli.history.RollbackCommand;
+import dev.trimtab.cli.history.TransactionsCommand;
+import dev.trimtab.cli.history.WatchCommand;
 import dev.trimtab.cli.local.LocalCommands;
+import dev.trimtab.cli.model.ModelsCommand;
+import dev.trimtab.cli.target.AccountingCommand;
+import dev.trimtab.cli.target.DriftCommand;
+import dev.trimtab.cli.target.ImportCommand;
+import dev.trimtab.cli.target.MigrateCommand;
+import dev.trimtab.cli.target.TargetsCommand;
+import dev.trimtab.cli.workflow.WorkflowsCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -106,7 +134,7 @@ public final class Main implements Callable<Integer> {
     /** Each client command by its name, in the order of the help. */
     private static Map<String, Supplier<Object>> clientCommands(Terminal terminal) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put(LoginCommand.NAME, () -> new LoginCommand(terminal));
+        commands.put(Failures.LOGIN, () -> new LoginCommand(terminal));
         commands.put("get", () -> new GetCommand(terminal));
         commands.put("set", () -> new SetCommand(terminal));
         commands.put("delete", () -> new DeleteCommand(terminal));

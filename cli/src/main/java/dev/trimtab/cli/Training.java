@@ -2,6 +2,8 @@ package dev.trimtab.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

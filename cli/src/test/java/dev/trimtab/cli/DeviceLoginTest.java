@@ -2,6 +2,7 @@ package dev.trimtab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.cli.account.DeviceLogin;
 import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.TlsFiles;
 import java.io.IOException;

@@ -2,6 +2,8 @@ package dev.trimtab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

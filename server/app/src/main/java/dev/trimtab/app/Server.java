@@ -19,18 +19,19 @@ import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
-import dev.trimtab.app.workflow.Parts;
-import dev.trimtab.app.workflow.Workflows;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.event.Events;
+import dev.trimtab.core.history.History;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.pick.PickService;
 import dev.trimtab.core.read.ReadService;
@@ -41,10 +42,9 @@ import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.Canonicalization;
-import dev.trimtab.core.transaction.Command;
-import dev.trimtab.core.transaction.History;
 import dev.trimtab.core.transaction.TransactionService;
-import dev.trimtab.core.transaction.TransactionSettings;
+import dev.trimtab.workflow.runtime.WorkflowServices;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,7 +178,9 @@ public final class Server implements AutoCloseable {
         var history = new History(store, models, authorizer);
         var changeSets = new ChangeSets(store, transactions, reads, clock);
         var workflows = new Workflows(
-                new Parts(store, targets, transactions, reads, southbound::drives, clock), models, authorizer);
+                new WorkflowServices(store, targets, transactions, reads, southbound::drives, clock),
+                models,
+                authorizer);
         var edges = new Edges(
                 transactions,
                 reads,

@@ -15,6 +15,24 @@ import java.util.UUID;
 
 @AnalyzeClasses(packages = "dev.trimtab", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
+    private static final String[] STORE_AND_TRANSACTION = {
+        "dev.trimtab.core.store",
+        "dev.trimtab.core.command",
+        "dev.trimtab.core.catalog",
+        "dev.trimtab.core.candidate",
+        "dev.trimtab.core.commit",
+        "dev.trimtab.core.history",
+        "dev.trimtab.core.transaction"
+    };
+
+    @ArchTest
+    static final ArchRule WORKFLOW_ENGINE_KNOWS_NO_SERVER = noClasses()
+            .that()
+            .resideInAPackage("dev.trimtab.workflow")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.trimtab.core..", "dev.trimtab.engine..");
+
     @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
             slices().matching("dev.trimtab.(**)").should().beFreeOfCycles();
@@ -52,7 +70,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule EDGES_DO_NOT_KNOW_EACH_OTHER_NOR_THE_STORE = noClasses()
             .that()
-            .resideInAnyPackage("dev.trimtab.app.gnmi", "dev.trimtab.app.rest")
+            .resideInAnyPackage("dev.trimtab.app.gnmi", "dev.trimtab.app.rest..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.trimtab.app.raft", "dev.trimtab.app.southbound");
@@ -60,7 +78,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule REST_KNOWS_NO_GNMI = noClasses()
             .that()
-            .resideInAPackage("dev.trimtab.app.rest")
+            .resideInAPackage("dev.trimtab.app.rest..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.trimtab.app.gnmi", "dev.trimtab.proto..");
@@ -85,7 +103,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule STORE_AND_TRANSACTION_READ_NO_CLOCK = noClasses()
             .that()
-            .resideInAnyPackage("dev.trimtab.core.store", "dev.trimtab.core.transaction")
+            .resideInAnyPackage(STORE_AND_TRANSACTION)
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
@@ -104,7 +122,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule STORE_AND_TRANSACTION_DRAW_NO_RANDOM_NUMBER = noClasses()
             .that()
-            .resideInAnyPackage("dev.trimtab.core.store", "dev.trimtab.core.transaction")
+            .resideInAnyPackage(STORE_AND_TRANSACTION)
             .should()
             .dependOnClassesThat()
             .areAssignableTo(Random.class)

@@ -1,6 +1,6 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.core.transaction.TransactionSettings;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.model.Revision;
 import java.nio.file.Path;
 import java.time.Duration;

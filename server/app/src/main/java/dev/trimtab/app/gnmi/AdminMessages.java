@@ -2,8 +2,8 @@ package dev.trimtab.app.gnmi;
 
 import com.google.protobuf.ByteString;
 import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.core.history.History;
 import dev.trimtab.core.store.TargetResult;
-import dev.trimtab.core.transaction.History;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.admin.v1.Transaction;
 import dev.trimtab.proto.gnmi.TypedValue;

@@ -1,9 +1,9 @@
 package dev.trimtab.app.gnmi;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.store.TargetResult;
-import dev.trimtab.core.transaction.CommitResult;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;

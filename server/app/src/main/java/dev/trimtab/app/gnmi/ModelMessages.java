@@ -1,8 +1,8 @@
 package dev.trimtab.app.gnmi;
 
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
-import dev.trimtab.core.transaction.CommitResult;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelDescription;

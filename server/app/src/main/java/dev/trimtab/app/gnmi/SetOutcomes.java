@@ -2,10 +2,10 @@ package dev.trimtab.app.gnmi;
 
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.transaction.CommitResult;
-import dev.trimtab.core.transaction.TargetChange;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.TypedValue;

@@ -2,11 +2,11 @@ package dev.trimtab.app.plugin;
 
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.catalog.ModelOperations;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
-import dev.trimtab.core.transaction.Command;
-import dev.trimtab.core.transaction.ModelOperations;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;

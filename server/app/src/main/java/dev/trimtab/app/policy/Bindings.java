@@ -2,12 +2,12 @@ package dev.trimtab.app.policy;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.transaction.Command;
-import dev.trimtab.core.transaction.Operation;
-import dev.trimtab.core.transaction.RecordChangedException;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;

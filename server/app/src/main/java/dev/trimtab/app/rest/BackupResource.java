@@ -1,5 +1,7 @@
 package dev.trimtab.app.rest;
 
+import dev.trimtab.app.rest.http.ClientPresence;
+import dev.trimtab.app.rest.http.Query;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
 import io.javalin.http.Context;

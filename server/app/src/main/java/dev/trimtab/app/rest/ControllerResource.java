@@ -2,6 +2,9 @@ package dev.trimtab.app.rest;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.http.Query;
+import dev.trimtab.app.rest.identity.SessionResource;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;

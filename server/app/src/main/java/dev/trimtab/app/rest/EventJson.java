@@ -1,10 +1,16 @@
 package dev.trimtab.app.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.app.workflow.InstanceNews;
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.node.SystemState;
+import dev.trimtab.app.rest.target.TargetResource;
+import dev.trimtab.app.rest.transaction.ChangeSetJson;
+import dev.trimtab.app.rest.transaction.TransactionJson;
+import dev.trimtab.app.rest.workflow.WorkflowJson;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.workflow.runtime.InstanceNews;
 import java.util.Locale;
 import java.util.OptionalLong;
 

@@ -1,12 +1,17 @@
 package dev.trimtab.app.rest;
 
-import dev.trimtab.app.workflow.InstanceNews;
-import dev.trimtab.app.workflow.Workflows;
+import dev.trimtab.app.rest.http.ClientPresence;
+import dev.trimtab.app.rest.http.EventStream;
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.http.Query;
+import dev.trimtab.app.rest.identity.SessionResource;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.event.EventReader;
 import dev.trimtab.core.event.Events;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.workflow.runtime.InstanceNews;
+import dev.trimtab.workflow.runtime.Workflows;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package dev.trimtab.app.rest;
 
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.http.Query;
+import dev.trimtab.app.rest.identity.SessionResource;
 import dev.trimtab.core.controller.Health;
 import dev.trimtab.core.controller.Supervisor;
 import io.javalin.http.Context;

@@ -8,6 +8,49 @@ import static io.javalin.http.HandlerType.POST;
 import static io.javalin.http.HandlerType.PUT;
 
 import dev.trimtab.app.identity.People;
+import dev.trimtab.app.rest.data.AetherPatchResource;
+import dev.trimtab.app.rest.data.Conditions;
+import dev.trimtab.app.rest.data.FindResource;
+import dev.trimtab.app.rest.data.ListPages;
+import dev.trimtab.app.rest.data.ModelReads;
+import dev.trimtab.app.rest.data.ModelWrites;
+import dev.trimtab.app.rest.data.PickResource;
+import dev.trimtab.app.rest.http.BodyMemory;
+import dev.trimtab.app.rest.http.Fingerprints;
+import dev.trimtab.app.rest.http.HttpsCertificate;
+import dev.trimtab.app.rest.http.JettyProblems;
+import dev.trimtab.app.rest.http.Origins;
+import dev.trimtab.app.rest.http.Problems;
+import dev.trimtab.app.rest.http.RequestRate;
+import dev.trimtab.app.rest.http.ResourceRoutes;
+import dev.trimtab.app.rest.http.RestServices;
+import dev.trimtab.app.rest.http.RestSettings;
+import dev.trimtab.app.rest.identity.AccountResource;
+import dev.trimtab.app.rest.identity.AuditResource;
+import dev.trimtab.app.rest.identity.ProviderResource;
+import dev.trimtab.app.rest.identity.RightsResource;
+import dev.trimtab.app.rest.identity.SessionResource;
+import dev.trimtab.app.rest.model.ApiDocuments;
+import dev.trimtab.app.rest.model.ApiPage;
+import dev.trimtab.app.rest.model.Hints;
+import dev.trimtab.app.rest.model.MigrationResource;
+import dev.trimtab.app.rest.model.ModelEntryResource;
+import dev.trimtab.app.rest.model.ModelResource;
+import dev.trimtab.app.rest.node.Configurations;
+import dev.trimtab.app.rest.node.NodeUrls;
+import dev.trimtab.app.rest.node.SystemState;
+import dev.trimtab.app.rest.target.AccountingResource;
+import dev.trimtab.app.rest.target.DriftResource;
+import dev.trimtab.app.rest.target.ImportResource;
+import dev.trimtab.app.rest.target.TargetResource;
+import dev.trimtab.app.rest.transaction.ChangeSetResource;
+import dev.trimtab.app.rest.transaction.Changes;
+import dev.trimtab.app.rest.transaction.PastResource;
+import dev.trimtab.app.rest.transaction.TransactionJson;
+import dev.trimtab.app.rest.transaction.TransactionResource;
+import dev.trimtab.app.rest.transaction.TransactionWrites;
+import dev.trimtab.app.rest.workflow.WorkflowInstanceResource;
+import dev.trimtab.app.rest.workflow.WorkflowResource;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
@@ -140,7 +183,7 @@ public final class RestServer implements AutoCloseable {
 
     /**
      * Lets percent-encoded slashes, dots and the like through, which are part of keys here. Jetty refuses them because whoever
-     * decodes twice is misled; here the URL is split first and decoded once, see {@link Urls}.
+     * decodes twice is misled; here the URL is split first and decoded once, see {@link dev.trimtab.app.rest.http.Urls}.
      */
     private static void allowAnyKey(HttpConfiguration http) {
         http.setSendServerVersion(false);

@@ -2,6 +2,9 @@ package dev.trimtab.app.rest;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.http.Media;
+import dev.trimtab.app.rest.http.Query;
 import dev.trimtab.app.version.Versions;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.target.Models;

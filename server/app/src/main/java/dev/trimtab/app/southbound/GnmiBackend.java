@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.codec.SetExtension;
-import dev.trimtab.core.southbound.Backend;
-import dev.trimtab.core.southbound.Backend.Reading;
-import dev.trimtab.core.southbound.BackendChange;
-import dev.trimtab.core.southbound.BackendRefusedException;
-import dev.trimtab.core.southbound.BackendUnavailableException;
-import dev.trimtab.core.southbound.Follower;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Backend.Reading;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
@@ -278,7 +278,7 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
-    public void follow(dev.trimtab.model.Path path, Follower follower) {
+    public void follow(dev.trimtab.model.Path path, ReportListener follower) {
         connection.report(channel -> new Reports(target, path, follower).begin(channel));
     }
 

@@ -1,7 +1,7 @@
 package dev.trimtab.app.southbound;
 
-import dev.trimtab.core.southbound.Backend;
-import dev.trimtab.core.southbound.Connector;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.trimtab.codec.CodecException;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiPrefix;
-import dev.trimtab.core.southbound.BackendRefusedException;
-import dev.trimtab.core.southbound.Follower;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.Notification;
@@ -39,18 +39,18 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
 
     private final TargetId target;
     private final dev.trimtab.model.Path path;
-    private final Follower follower;
+    private final ReportListener follower;
     private final String origin;
     private @Nullable Channel channel;
     private @Nullable ClientCallStreamObserver<SubscribeRequest> request;
     private boolean hasTold;
     private boolean replaced;
 
-    Reports(TargetId target, dev.trimtab.model.Path path, Follower follower) {
+    Reports(TargetId target, dev.trimtab.model.Path path, ReportListener follower) {
         this(target, path, follower, "");
     }
 
-    private Reports(TargetId target, dev.trimtab.model.Path path, Follower follower, String origin) {
+    private Reports(TargetId target, dev.trimtab.model.Path path, ReportListener follower, String origin) {
         this.target = target;
         this.path = path;
         this.follower = follower;

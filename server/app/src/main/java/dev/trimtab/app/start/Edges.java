@@ -3,19 +3,19 @@ package dev.trimtab.app.start;
 import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
-import dev.trimtab.app.workflow.Workflows;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.event.Events;
+import dev.trimtab.core.history.History;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.pick.PickService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.transaction.History;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Optional;
 
 /** What every edge calls; the edges share nothing else. */

@@ -7,7 +7,7 @@ import dev.trimtab.app.plugin.PluginBounds;
 import dev.trimtab.app.plugin.PluginConfig;
 import dev.trimtab.app.plugin.PluginTls;
 import dev.trimtab.app.policy.OpaSettings;
-import dev.trimtab.core.transaction.ModelBounds;
+import dev.trimtab.core.catalog.ModelBounds;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.pluginhost.HookClient;
 import dev.trimtab.pluginhost.PluginClient;

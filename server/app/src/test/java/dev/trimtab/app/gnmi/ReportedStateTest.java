@@ -3,9 +3,9 @@ package dev.trimtab.app.gnmi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.southbound.Backend;
-import dev.trimtab.core.southbound.BackendChange;
-import dev.trimtab.core.southbound.Follower;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.GetRequest;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** State that a backend reports, as clients of gNMI get it. */
 class ReportedStateTest {
-    private final Map<Path, Follower> followers = new ConcurrentHashMap<>();
+    private final Map<Path, ReportListener> followers = new ConcurrentHashMap<>();
     private GnmiFixture fixture;
     private GnmiClient client;
     private String target;
@@ -54,7 +54,7 @@ class ReportedStateTest {
         }
 
         @Override
-        public void follow(Path path, Follower follower) {
+        public void follow(Path path, ReportListener follower) {
             followers.put(path, follower);
         }
 
@@ -101,7 +101,7 @@ class ReportedStateTest {
         }
     }
 
-    private Follower follower() {
+    private ReportListener follower() {
         return Objects.requireNonNull(followers.get(Path.ROOT));
     }
 

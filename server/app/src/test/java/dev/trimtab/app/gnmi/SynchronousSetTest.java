@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
 import dev.trimtab.codec.SetExtension;
-import dev.trimtab.core.southbound.Backend;
-import dev.trimtab.core.southbound.BackendChange;
-import dev.trimtab.core.southbound.BackendRefusedException;
-import dev.trimtab.core.southbound.Follower;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.model.Path;
 import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.v1.Edit;
@@ -80,7 +80,7 @@ class SynchronousSetTest {
         }
 
         @Override
-        public void follow(Path path, Follower follower) {}
+        public void follow(Path path, ReportListener follower) {}
 
         @Override
         public void close() {}

@@ -3,14 +3,14 @@ package dev.trimtab.app.raft;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.transaction.CommitResult;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
-import dev.trimtab.core.transaction.TransactionSettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.trimtab.app.rest.http.Problems;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.app.rest.model.CommonApi;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.nio.file.Path;

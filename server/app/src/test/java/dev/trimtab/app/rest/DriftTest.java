@@ -3,8 +3,8 @@ package dev.trimtab.app.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.app.rest.RestFixture.Answer;
-import dev.trimtab.core.southbound.DeviceConfiguration;
-import dev.trimtab.core.southbound.Drift;
+import dev.trimtab.core.southbound.drift.DeviceConfiguration;
+import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;

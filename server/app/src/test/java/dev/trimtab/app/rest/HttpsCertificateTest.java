@@ -3,6 +3,7 @@ package dev.trimtab.app.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.app.TestCertificate;
+import dev.trimtab.app.rest.http.HttpsCertificate;
 import dev.trimtab.app.start.ServerConfig;
 import java.nio.file.Path;
 import org.eclipse.jetty.server.Server;

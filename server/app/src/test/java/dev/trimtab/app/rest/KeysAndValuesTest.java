@@ -3,6 +3,7 @@ package dev.trimtab.app.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.app.rest.RestFixture.Answer;
+import dev.trimtab.app.rest.http.Urls;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.rest.RestFixture.Answer;
+import dev.trimtab.app.rest.http.Urls;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.app.rest.RestFixture.Answer;
+import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.app.TestCertificate;
-import dev.trimtab.core.southbound.Backend;
-import dev.trimtab.core.southbound.BackendChange;
-import dev.trimtab.core.southbound.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.SetRequest;

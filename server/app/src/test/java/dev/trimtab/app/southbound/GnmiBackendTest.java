@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.codec.GnmiPaths;
-import dev.trimtab.core.southbound.Backend;
-import dev.trimtab.core.southbound.Backend.Reading;
-import dev.trimtab.core.southbound.BackendChange;
-import dev.trimtab.core.southbound.BackendRefusedException;
-import dev.trimtab.core.southbound.BackendUnavailableException;
-import dev.trimtab.core.southbound.Follower;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Backend.Reading;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -224,7 +224,7 @@ class GnmiBackendTest {
         return listener;
     }
 
-    private static final class Listener implements Follower {
+    private static final class Listener implements ReportListener {
         final List<Reading> told = new CopyOnWriteArrayList<>();
         final CompletableFuture<Boolean> end = new CompletableFuture<>();
 

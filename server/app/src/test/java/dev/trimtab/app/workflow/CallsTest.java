@@ -13,6 +13,8 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Instances;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;

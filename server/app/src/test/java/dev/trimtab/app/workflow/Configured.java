@@ -7,6 +7,9 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.store.ConfigStore;
@@ -14,10 +17,7 @@ import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.Command;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TransactionService;
-import dev.trimtab.core.transaction.TransactionSettings;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
@@ -25,6 +25,9 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
 import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.WorkflowServices;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -77,7 +80,7 @@ final class Configured implements AutoCloseable {
     /** An engine on this store, or on what stands in front of it. */
     Workflows engine(ConfigStore seen) {
         return new Workflows(
-                new Parts(
+                new WorkflowServices(
                         seen,
                         targets,
                         transactions,

@@ -9,6 +9,8 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -10,6 +10,12 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Dialect;
 import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Cause;
+import dev.trimtab.workflow.runtime.Definitions;
+import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.InstanceCounts;
+import dev.trimtab.workflow.runtime.Instances;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +60,7 @@ final class OverviewTest {
                 instances.commit(instances.creation(ended(i)));
             }
 
-            new Overview(server.targets, new Definitions(server.targets), instances)
+            new InstanceCounts(server.targets, new Definitions(server.targets), instances)
                     .look(NOON.plusSeconds(COUNT), () -> 0);
 
             assertThat(server.store.records("").stream()
@@ -75,7 +81,7 @@ final class OverviewTest {
                 instances.commit(instances.creation(instance("i" + days, State.Status.COMPLETED, start, end)));
             }
 
-            new Overview(server.targets, new Definitions(server.targets), instances).look(NOON, () -> 0);
+            new InstanceCounts(server.targets, new Definitions(server.targets), instances).look(NOON, () -> 0);
 
             assertThat(instances.all()).extracting(kept -> kept.instance().id()).containsExactly("i29");
         }

@@ -12,6 +12,8 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -12,6 +12,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.trimtab.core.changeset;
 
-import dev.trimtab.core.transaction.Operation;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;

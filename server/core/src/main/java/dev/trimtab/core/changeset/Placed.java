@@ -3,8 +3,8 @@ package dev.trimtab.core.changeset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.ValueReader;

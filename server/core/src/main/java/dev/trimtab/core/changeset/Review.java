@@ -1,7 +1,7 @@
 package dev.trimtab.core.changeset;
 
-import dev.trimtab.core.transaction.Mistake;
-import dev.trimtab.core.transaction.Preview;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.Preview;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,8 +1,8 @@
 package dev.trimtab.core.event;
 
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
-import dev.trimtab.core.transaction.Transaction;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package dev.trimtab.core.event;
 
 import dev.trimtab.core.changeset.ChangeSet;
+import dev.trimtab.core.history.History;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.transaction.History;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;

@@ -1,10 +1,10 @@
 package dev.trimtab.core.event;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.history.History;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
-import dev.trimtab.core.transaction.History;
-import dev.trimtab.core.transaction.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.trimtab.core.event;
 
 import com.google.common.collect.Interner;
 import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.history.History;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.History;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**

@@ -1,8 +1,8 @@
 package dev.trimtab.core.event;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

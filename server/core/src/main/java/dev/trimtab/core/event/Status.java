@@ -2,11 +2,11 @@ package dev.trimtab.core.event;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.catalog.ModelOperations;
+import dev.trimtab.core.catalog.TargetOperations;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.transaction.ModelOperations;
-import dev.trimtab.core.transaction.TargetOperations;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;

@@ -1,7 +1,7 @@
 package dev.trimtab.core.past;
 
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.transaction.Transaction;
 import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.util.List;

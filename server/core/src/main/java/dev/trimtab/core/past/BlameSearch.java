@@ -2,9 +2,9 @@ package dev.trimtab.core.past;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.transaction.Migrated;
-import dev.trimtab.core.transaction.TargetChange;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;

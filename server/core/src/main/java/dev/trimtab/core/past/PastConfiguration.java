@@ -1,8 +1,8 @@
 package dev.trimtab.core.past;
 
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.transaction.Migrated;
-import dev.trimtab.core.transaction.TargetChange;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.schema.Instance;

@@ -2,16 +2,16 @@ package dev.trimtab.core.past;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.EarlierTargets;
+import dev.trimtab.core.history.ReverseHistory;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.transaction.Backwards;
-import dev.trimtab.core.transaction.EarlierTargets;
-import dev.trimtab.core.transaction.TargetChange;
-import dev.trimtab.core.transaction.Transaction;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Leaves;
@@ -121,7 +121,7 @@ public final class PastService {
     public Optional<VisibleTarget> seen(VisibleTarget present, Instance place, Predicate<VisibleTarget> isAsSeen) {
         TargetSnapshot now = present.view().snapshot();
         var configuration = new PastConfiguration(now.served(), now.intended());
-        var log = Backwards.of(store, now.target(), now.transaction() + 1);
+        var log = ReverseHistory.of(store, now.target(), now.transaction() + 1);
         long added = earlier.addedBy(now.target());
         for (int looked = 0; looked < SEEN_MAX && log.hasNext(); looked++) {
             Transaction transaction = log.next();
@@ -177,7 +177,7 @@ public final class PastService {
         var search = new BlameSearch(models, new HashSet<>(leaves.keySet()));
         List<Transaction> transactions = new ArrayList<>();
         Instant before = present.view().snapshot().time();
-        var log = Backwards.of(store, target, present.view().snapshot().transaction() + 1);
+        var log = ReverseHistory.of(store, target, present.view().snapshot().transaction() + 1);
         for (int looked = 0; looked < BLAMED_MAX && !search.isDone() && log.hasNext(); looked++) {
             Transaction transaction = log.next();
             TargetChange change = change(transaction, target);
@@ -270,7 +270,7 @@ public final class PastService {
         TargetId target = present.target();
         var configuration = new PastConfiguration(present.served(), present.intended());
         Revision reached = present.revision();
-        var log = Backwards.of(store, target, present.transaction() + 1);
+        var log = ReverseHistory.of(store, target, present.transaction() + 1);
         while (log.hasNext()) {
             Transaction transaction = log.next();
             TargetChange change = change(transaction, target);

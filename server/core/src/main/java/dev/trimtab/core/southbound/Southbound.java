@@ -3,6 +3,27 @@ package dev.trimtab.core.southbound;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Connector;
+import dev.trimtab.core.southbound.backend.Remark;
+import dev.trimtab.core.southbound.drift.Adoption;
+import dev.trimtab.core.southbound.drift.DeviceConfiguration;
+import dev.trimtab.core.southbound.drift.Drift;
+import dev.trimtab.core.southbound.drift.DriftWatch;
+import dev.trimtab.core.southbound.reconcile.AdapterRecord;
+import dev.trimtab.core.southbound.reconcile.Backlog;
+import dev.trimtab.core.southbound.reconcile.Holdings;
+import dev.trimtab.core.southbound.reconcile.LateSets;
+import dev.trimtab.core.southbound.reconcile.Mastership;
+import dev.trimtab.core.southbound.reconcile.Reconciler;
+import dev.trimtab.core.southbound.reconcile.Releases;
+import dev.trimtab.core.southbound.reconcile.Results;
+import dev.trimtab.core.southbound.reconcile.SentRevisions;
+import dev.trimtab.core.southbound.state.Accounting;
+import dev.trimtab.core.southbound.state.InitialSync;
+import dev.trimtab.core.southbound.state.Observation;
+import dev.trimtab.core.southbound.state.StateReport;
+import dev.trimtab.core.southbound.state.StateReports;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Change;
@@ -287,7 +308,7 @@ public final class Southbound implements AutoCloseable {
             TargetId target = settings.target();
             releases.recordRemoval(target);
             long term = mastership.next();
-            Held held = takeOver(target, backlog);
+            SentRevisions held = takeOver(target, backlog);
             if (held == null) {
                 return;
             }
@@ -336,7 +357,7 @@ public final class Southbound implements AutoCloseable {
     }
 
     /** What the backend may hold; null for a reconciler that was ended, which must not take it from the one that follows. */
-    private synchronized @Nullable Held takeOver(TargetId target, Backlog backlog) {
+    private synchronized @Nullable SentRevisions takeOver(TargetId target, Backlog backlog) {
         return backlog.isClosed() ? null : holdings.take(target);
     }
 

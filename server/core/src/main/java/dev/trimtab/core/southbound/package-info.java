@@ -2,7 +2,7 @@
  * Keeps backends as the model says: one reconciler per target reads intended and applied, sends the difference, and records what
  * the backend answered.
  *
- * <p>How a backend is spoken to is behind {@link dev.trimtab.core.southbound.Backend}.
+ * <p>How a backend is spoken to is behind {@link dev.trimtab.core.southbound.backend.Backend}.
  */
 @NullMarked
 package dev.trimtab.core.southbound;

@@ -1,6 +1,13 @@
 package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.Step;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
@@ -90,14 +97,14 @@ public final class Canonicalization {
 
     private CommitResult commit(Map<TargetId, Conversion> changing) {
         List<Operation> operations = new ArrayList<>();
-        Map<TargetId, Pending.DecodedSteps> decoded = new TreeMap<>();
+        Map<TargetId, PendingCommand.DecodedSteps> decoded = new TreeMap<>();
         changing.forEach((target, conversion) -> {
             // The step has the value; decoding it from text would refuse the spellings that are kept.
             var operation = new Operation.Replace(target, Path.ROOT, new Value.Text(""));
             Instance root = Instance.root(conversion.present.model());
             Step step = new Step.Write(operation, root, conversion.tree.root(), List.of());
             operations.add(operation);
-            decoded.put(target, new Pending.DecodedSteps(conversion.present.model(), List.of(step)));
+            decoded.put(target, new PendingCommand.DecodedSteps(conversion.present.model(), List.of(step)));
         });
         var expected = changing.values().stream()
                 .collect(Collectors.toMap(each -> each.present.target(), each -> each.present.revision()));

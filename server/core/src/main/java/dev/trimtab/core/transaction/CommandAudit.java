@@ -3,6 +3,9 @@ package dev.trimtab.core.transaction;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import java.util.List;
 

@@ -1,5 +1,12 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;

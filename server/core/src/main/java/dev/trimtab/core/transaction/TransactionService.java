@@ -7,7 +7,30 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.Mistakes;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.Step;
+import dev.trimtab.core.candidate.UnansweredException;
+import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.QuotedKeys;
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.commit.CommitQueue;
+import dev.trimtab.core.commit.Committer;
+import dev.trimtab.core.commit.IdempotencyKeys;
+import dev.trimtab.core.commit.OvertakenException;
+import dev.trimtab.core.commit.TransactionSettings;
+import dev.trimtab.core.history.EarlierTargets;
+import dev.trimtab.core.history.History;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.history.VisibleChanges;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
@@ -168,7 +191,7 @@ public final class TransactionService implements AutoCloseable {
     }
 
     /** Commits steps that the server itself has made. They are validated, but not authorised. */
-    CommitResult commitDecoded(Command command, Map<TargetId, Pending.DecodedSteps> decoded) {
+    CommitResult commitDecoded(Command command, Map<TargetId, PendingCommand.DecodedSteps> decoded) {
         CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false);
         audit.done(command, AuditEvent.Action.CHANGE, result);
         return result;
@@ -176,19 +199,19 @@ public final class TransactionService implements AutoCloseable {
 
     private CommitResult carryOut(
             Command command,
-            Map<TargetId, Pending.DecodedSteps> decoded,
+            Map<TargetId, PendingCommand.DecodedSteps> decoded,
             IdempotencyKey key,
             BooleanSupplier abandoned) {
         Revision base = revision(command);
         Answers answers = Answers.none();
         for (int i = 0; i <= settings.preparationsMax(); i++) {
-            var pending = new Pending(command, key, decoded, answers, abandoned, new CompletableFuture<>());
+            var pending = new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>());
             try {
                 CommitResult result = queue.commit(pending);
                 return command.dryRun() ? result.withTargets(dryRuns.of(command, result.targets())) : result;
             } catch (UnansweredException e) {
                 if (abandoned.getAsBoolean()) {
-                    throw Pending.GIVEN_UP.asException();
+                    throw PendingCommand.GIVEN_UP.asException();
                 }
                 answers = answers.with(e.questions());
             } catch (OvertakenException _) {
@@ -216,7 +239,7 @@ public final class TransactionService implements AutoCloseable {
             return committer.earlier(principal, idempotencyKey, settings.commitTimeout());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw Pending.GIVEN_UP.asException();
+            throw PendingCommand.GIVEN_UP.asException();
         }
     }
 
@@ -364,12 +387,12 @@ public final class TransactionService implements AutoCloseable {
                 .orElse(Revision.NONE);
     }
 
-    private Map<TargetId, Pending.DecodedSteps> check(Command command) {
+    private Map<TargetId, PendingCommand.DecodedSteps> check(Command command) {
         checkBounds(command);
         var mistakes = new Mistakes(command);
         List<Operation> allowed = authorize(command, Action.WRITE, mistakes);
         refuseRevisionsOfOthers(command, allowed, mistakes);
-        Map<TargetId, Pending.DecodedSteps> decoded = decode(allowed, mistakes);
+        Map<TargetId, PendingCommand.DecodedSteps> decoded = decode(allowed, mistakes);
         mistakes.failIfAny();
         return decoded;
     }
@@ -448,7 +471,7 @@ public final class TransactionService implements AutoCloseable {
         return new Failure.Denied(principal.subject() + " may not change " + operation.path() + " of target " + target);
     }
 
-    private Map<TargetId, Pending.DecodedSteps> decode(List<Operation> allowed, Mistakes mistakes) {
+    private Map<TargetId, PendingCommand.DecodedSteps> decode(List<Operation> allowed, Mistakes mistakes) {
         Map<TargetId, List<Operation>> byTarget = new LinkedHashMap<>();
         allowed.forEach(operation -> byTarget.computeIfAbsent(operation.target(), _ -> new ArrayList<>())
                 .add(operation));
@@ -456,7 +479,7 @@ public final class TransactionService implements AutoCloseable {
             // It may add a target or give one another model: the committer knows what the others mean.
             byTarget.keySet().retainAll(Set.of(TargetId.SYSTEM));
         }
-        Map<TargetId, Pending.DecodedSteps> decoded = new HashMap<>();
+        Map<TargetId, PendingCommand.DecodedSteps> decoded = new HashMap<>();
         byTarget.forEach((target, operations) -> targets.find(target)
                 .ifPresentOrElse(
                         view -> decoded.put(target, decode(view.snapshot(), operations, mistakes)),
@@ -465,9 +488,11 @@ public final class TransactionService implements AutoCloseable {
         return decoded;
     }
 
-    private static Pending.DecodedSteps decode(TargetSnapshot present, List<Operation> operations, Mistakes mistakes) {
+    private static PendingCommand.DecodedSteps decode(
+            TargetSnapshot present, List<Operation> operations, Mistakes mistakes) {
         NormalizedNode root = present.read(YangInstanceIdentifier.of()).orElse(null);
-        return new Pending.DecodedSteps(present.model(), Step.decode(present.model(), root, operations, mistakes));
+        return new PendingCommand.DecodedSteps(
+                present.model(), Step.decode(present.model(), root, operations, mistakes));
     }
 
     /** Commits what waits already and ends; later commands are refused. */

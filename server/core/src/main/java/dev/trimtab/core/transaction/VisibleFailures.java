@@ -5,6 +5,8 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.json.JsonWriter;

@@ -11,14 +11,14 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.history.ReverseHistory;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.transaction.Backwards;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
-import dev.trimtab.core.transaction.Transaction;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
@@ -114,7 +114,7 @@ class PastServiceTest {
     @Test
     void eachRevisionLeadsToTheNextUnlessTheModelChanges() {
         List<Transaction> newestFirst = new ArrayList<>();
-        Backwards.of(server.store(), TARGET, Long.MAX_VALUE).forEachRemaining(newestFirst::add);
+        ReverseHistory.of(server.store(), TARGET, Long.MAX_VALUE).forEachRemaining(newestFirst::add);
         List<Integer> ofOtherModel = new ArrayList<>();
         VisibleTarget known = past.read(ADMIN, TARGET, new Revision(0));
         for (int revision = 1; revision < configurations.size(); revision++) {

@@ -2,6 +2,8 @@ package dev.trimtab.core.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.diff.Difference;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.engine.tree.Edit;

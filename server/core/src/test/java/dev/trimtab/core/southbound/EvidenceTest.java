@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.transaction.CommitResult;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.schema.Content;

@@ -3,7 +3,12 @@ package dev.trimtab.core.southbound;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.southbound.Backend.Reading;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Backend.Reading;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
@@ -50,7 +55,7 @@ final class FakeBackend implements Backend {
     private final Queue<Exception> failures = new ArrayDeque<>();
     private final List<BackendChange> changes = new ArrayList<>();
     private volatile List<Module> modules = List.of();
-    private final Map<Path, Follower> followers = new ConcurrentHashMap<>();
+    private final Map<Path, ReportListener> followers = new ConcurrentHashMap<>();
     private final Map<String, String> own = new ConcurrentHashMap<>();
     private long session;
     private boolean closed;
@@ -198,7 +203,7 @@ final class FakeBackend implements Backend {
     }
 
     /** Who follows what it reports at {@code path}; null while nobody does. */
-    @Nullable Follower follower(String path) {
+    @Nullable ReportListener follower(String path) {
         return followers.get(Path.parse(path));
     }
 
@@ -347,7 +352,7 @@ final class FakeBackend implements Backend {
     }
 
     @Override
-    public void follow(Path path, Follower follower) {
+    public void follow(Path path, ReportListener follower) {
         followers.put(path, follower);
     }
 

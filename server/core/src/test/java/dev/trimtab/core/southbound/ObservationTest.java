@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.southbound.Backend.Module;
-import dev.trimtab.core.southbound.Backend.Reading;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Backend.Module;
+import dev.trimtab.core.southbound.backend.Backend.Reading;
+import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.transaction.Operation;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.schema.Content;
@@ -74,7 +76,7 @@ class ObservationTest {
     @Test
     void reportedStateIsShownBesideTheConfigurationUntilTheConnectionIsLost() {
         server.commit(update(LAMP, "/bulb[name=left]", "{\"on\":true}"));
-        Follower reports = follower("/");
+        ReportListener reports = follower("/");
 
         reports.told(
                 List.of(),
@@ -98,7 +100,7 @@ class ObservationTest {
 
     @Test
     void backendIsAskedAgainWhenOnlyItsReportsHaveEnded() {
-        Follower reports = follower("/");
+        ReportListener reports = follower("/");
         reports.ended(false);
 
         await().until(() -> !reports.equals(backends.getFirst().follower("/")));
@@ -111,7 +113,7 @@ class ObservationTest {
 
     @Test
     void aFloodOfReportsLeavesNoTraceInTheFeedOfChanges() {
-        Follower reports = follower("/");
+        ReportListener reports = follower("/");
         long before = server.targets().feed().last();
 
         for (int i = 1; i <= 20_000; i++) {
@@ -126,7 +128,7 @@ class ObservationTest {
     @Test
     void followerThatComesLateHearsOnlyTheNewestValue() {
         TargetView seen = server.targets().require(LAMP);
-        Follower reports = follower("/");
+        ReportListener reports = follower("/");
         for (int i = 1; i <= 100; i++) {
             reports.told(List.of(), List.of(new Reading(Path.parse("/bulb[name=left]/watts"), new Value.Uint(i))));
         }
@@ -143,7 +145,7 @@ class ObservationTest {
         backends.getFirst().connect(1);
         await().until(() -> state("sync").equals("\"in-sync\""));
         await().until(() -> backends.getFirst().follower("/trimtab-adapter:systems") != null);
-        Follower systems = requireNonNull(backends.getFirst().follower("/trimtab-adapter:systems"));
+        ReportListener systems = requireNonNull(backends.getFirst().follower("/trimtab-adapter:systems"));
 
         systems.told(List.of(), List.of(json("/trimtab-adapter:systems", """
             {"system":[{"name":"berlin","status":"in-sync"},
@@ -205,7 +207,7 @@ class ObservationTest {
         await().untilAsserted(() -> assertThat(state("last-error")).isEqualTo("\"nobody listens there\""));
     }
 
-    private Follower follower(String path) {
+    private ReportListener follower(String path) {
         backends.getFirst().connect(1);
         await().until(() -> backends.getFirst().follower(path) != null);
         return requireNonNull(backends.getFirst().follower(path));

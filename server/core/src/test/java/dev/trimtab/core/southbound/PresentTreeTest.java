@@ -3,7 +3,8 @@ package dev.trimtab.core.southbound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.southbound.Backend.Reading;
+import dev.trimtab.core.southbound.backend.Backend.Reading;
+import dev.trimtab.core.southbound.diff.PresentTree;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.LoadedModel;

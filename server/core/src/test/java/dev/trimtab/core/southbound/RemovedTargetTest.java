@@ -2,6 +2,17 @@ package dev.trimtab.core.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.reconcile.Backlog;
+import dev.trimtab.core.southbound.reconcile.LateSets;
+import dev.trimtab.core.southbound.reconcile.Mastership;
+import dev.trimtab.core.southbound.reconcile.Reconciler;
+import dev.trimtab.core.southbound.reconcile.Releases;
+import dev.trimtab.core.southbound.reconcile.Results;
+import dev.trimtab.core.southbound.reconcile.SentRevisions;
+import dev.trimtab.core.southbound.state.Accounting;
+import dev.trimtab.core.southbound.state.StateReport;
+import dev.trimtab.core.southbound.state.StateReports;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.transaction.TestModels;
@@ -43,7 +54,7 @@ class RemovedTargetTest {
                         }
                         return null;
                     });
-            var held = new Held(SHOP, ConfigStore.inMemory(), List.of());
+            var held = new SentRevisions(SHOP, ConfigStore.inMemory(), List.of());
             held.handOver(); // this comes first
             var report =
                     new StateReport(SHOP, new StateReports(server.targets(), Clock.systemUTC()), Clock.systemUTC());

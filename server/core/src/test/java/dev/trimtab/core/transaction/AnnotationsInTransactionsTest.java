@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;

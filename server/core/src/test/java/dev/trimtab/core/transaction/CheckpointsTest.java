@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.ConfigStore;

@@ -10,6 +10,8 @@ import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;

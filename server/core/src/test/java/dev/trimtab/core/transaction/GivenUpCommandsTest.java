@@ -5,6 +5,18 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.commit.Arrivals;
+import dev.trimtab.core.commit.Committer;
+import dev.trimtab.core.commit.IdempotencyKeys;
+import dev.trimtab.core.commit.OvertakenException;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.ChangeFeed;
@@ -79,8 +91,8 @@ class GivenUpCommandsTest {
                 Clock.systemUTC(),
                 new IdempotencyKeys(0),
                 TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)));
-        Pending pen = pending(ADD_PEN, leavesAfter(1));
-        Pending order = pending(ORDER_PEN, () -> false);
+        PendingCommand pen = pending(ADD_PEN, leavesAfter(1));
+        PendingCommand order = pending(ORDER_PEN, () -> false);
 
         committer.commit(List.of(pen, order), new Arrivals(1));
 
@@ -101,8 +113,8 @@ class GivenUpCommandsTest {
         assertThat(server.commit(ADD_PEN).index()).isEqualTo(2);
     }
 
-    private static Pending pending(Operation operation, BooleanSupplier abandoned) {
-        return new Pending(
+    private static PendingCommand pending(Operation operation, BooleanSupplier abandoned) {
+        return new PendingCommand(
                 new Command(ADMIN, List.of(operation)),
                 IdempotencyKey.NONE,
                 Map.of(),

@@ -6,6 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.OperationsDigest;
+import dev.trimtab.core.commit.Arrivals;
+import dev.trimtab.core.commit.Committer;
+import dev.trimtab.core.commit.IdempotencyKeys;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Models;
@@ -94,8 +106,8 @@ class IdempotencyTest {
                 Clock.systemUTC(),
                 new IdempotencyKeys(10),
                 TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)));
-        Pending first = pending();
-        Pending second = pending();
+        PendingCommand first = pending();
+        PendingCommand second = pending();
 
         committer.commit(List.of(first, second), new Arrivals(1));
 
@@ -103,9 +115,9 @@ class IdempotencyTest {
         assertThat(second.result().join().index()).isEqualTo(2);
     }
 
-    private static Pending pending() {
+    private static PendingCommand pending() {
         Command command = command(ADMIN, PEN);
-        return new Pending(
+        return new PendingCommand(
                 command, IdempotencyKey.of(command), Map.of(), Answers.none(), () -> false, new CompletableFuture<>());
     }
 

@@ -6,6 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.catalog.TargetOperations;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.commit.Arrivals;
+import dev.trimtab.core.commit.Committer;
+import dev.trimtab.core.commit.IdempotencyKeys;
+import dev.trimtab.core.commit.OvertakenException;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Models;
@@ -87,8 +100,8 @@ class LateCommitTest {
         Committer committer = committer();
         commitLate(REMOVE_PEN);
 
-        Pending ink = pending(ADD_INK);
-        Pending order = pending(ORDER_PEN);
+        PendingCommand ink = pending(ADD_INK);
+        PendingCommand order = pending(ORDER_PEN);
         committer.commit(List.of(ink, order), new Arrivals(1));
 
         assertThat(List.of(ink, order))
@@ -121,8 +134,8 @@ class LateCommitTest {
 
     @Test
     void changesThatAreTooLargeTogetherAreCommittedOneByOne() {
-        Pending pen = pending(ADD_PEN);
-        Pending order = pending(ORDER_PEN);
+        PendingCommand pen = pending(ADD_PEN);
+        PendingCommand order = pending(ORDER_PEN);
         store.takeAtMost(1);
 
         committer().commit(List.of(pen, order), new Arrivals(1));
@@ -185,8 +198,8 @@ class LateCommitTest {
         assertThat(failure(() -> server.commit(operation))).isInstanceOf(Failure.OutcomeUnknown.class);
     }
 
-    private static Pending pending(Operation operation) {
-        return new Pending(
+    private static PendingCommand pending(Operation operation) {
+        return new PendingCommand(
                 new Command(ADMIN, List.of(operation)),
                 IdempotencyKey.NONE,
                 Map.of(),

@@ -5,6 +5,17 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.commit.Arrivals;
+import dev.trimtab.core.commit.Committer;
+import dev.trimtab.core.commit.IdempotencyKeys;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.ChangeFeed;
@@ -131,11 +142,11 @@ class LongChangesTest {
                 TransactionSettings.DEFAULT
                         .withPatience(Duration.ofMillis(1))
                         .withCommitTimeout(Duration.ofMinutes(1)));
-        Pending large = pending(slow(() -> false), price(ROME, "pen"));
-        Pending both = pending(() -> false, price(ROME, "ink"), price(OSLO, "ink"));
-        Pending behind = pending(() -> false, price(OSLO, "pen"));
-        Pending removal = pending(() -> false, REMOVAL_OF_ROME);
-        Pending other = pending(() -> false, price(LIMA, "pen"));
+        PendingCommand large = pending(slow(() -> false), price(ROME, "pen"));
+        PendingCommand both = pending(() -> false, price(ROME, "ink"), price(OSLO, "ink"));
+        PendingCommand behind = pending(() -> false, price(OSLO, "pen"));
+        PendingCommand removal = pending(() -> false, REMOVAL_OF_ROME);
+        PendingCommand other = pending(() -> false, price(LIMA, "pen"));
 
         committer.commit(List.of(large, both, behind, removal, other), new Arrivals(1));
         commitUntilDone(committer, other);
@@ -150,18 +161,18 @@ class LongChangesTest {
         assertThat(committer.isBusy()).isFalse();
     }
 
-    private static void commitUntilDone(Committer committer, Pending... commands) {
+    private static void commitUntilDone(Committer committer, PendingCommand... commands) {
         while (!Stream.of(commands).allMatch(one -> one.result().isDone())) {
             committer.commit(List.of(), new Arrivals(1));
         }
     }
 
-    private static long index(Pending pending) {
+    private static long index(PendingCommand pending) {
         return pending.result().resultNow().index();
     }
 
-    private static Pending pending(BooleanSupplier abandoned, Operation... operations) {
-        return new Pending(
+    private static PendingCommand pending(BooleanSupplier abandoned, Operation... operations) {
+        return new PendingCommand(
                 new Command(ADMIN, List.of(operations)),
                 IdempotencyKey.NONE,
                 Map.of(),

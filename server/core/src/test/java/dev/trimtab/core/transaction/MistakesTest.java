@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.Step;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.history.History;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -62,7 +68,7 @@ final class OneTarget implements AutoCloseable {
         return server.service()
                 .commitDecoded(
                         new Command(TestServer.ADMIN, List.of(operation)),
-                        Map.of(TARGET, new Pending.DecodedSteps(model, List.of(step))));
+                        Map.of(TARGET, new PendingCommand.DecodedSteps(model, List.of(step))));
     }
 
     /** Does what a server does at its start, and gives what it reports. */

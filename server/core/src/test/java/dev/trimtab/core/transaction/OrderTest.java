@@ -6,6 +6,8 @@ import static dev.trimtab.core.transaction.OneTarget.update;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

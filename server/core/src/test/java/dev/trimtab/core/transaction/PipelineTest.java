@@ -5,6 +5,17 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.WorkingTree;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.commit.Arrivals;
+import dev.trimtab.core.commit.Committer;
+import dev.trimtab.core.commit.IdempotencyKeys;
+import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
@@ -75,13 +86,13 @@ class PipelineTest {
         committer.commit(List.of(pending(ADD_SHOP)), new Arrivals(1));
     }
 
-    private static Pending pending(Operation operation) {
+    private static PendingCommand pending(Operation operation) {
         return pending(operation, () -> {});
     }
 
     /** @param begun called when the command is being built */
-    private static Pending pending(Operation operation, Runnable begun) {
-        return new Pending(
+    private static PendingCommand pending(Operation operation, Runnable begun) {
+        return new PendingCommand(
                 new Command(ADMIN, List.of(operation)),
                 IdempotencyKey.NONE,
                 Map.of(),
@@ -93,9 +104,9 @@ class PipelineTest {
                 new CompletableFuture<>());
     }
 
-    private Pending commitWhileThePenIsWritten(Operation operation) {
-        Pending pen = pending(CREATE_PEN);
-        Pending next = pending(operation, isNextBuilt::countDown);
+    private PendingCommand commitWhileThePenIsWritten(Operation operation) {
+        PendingCommand pen = pending(CREATE_PEN);
+        PendingCommand next = pending(operation, isNextBuilt::countDown);
         later.offer(next);
         committer.commit(List.of(pen), later);
         assertThat(pen.result()).isNotDone();
@@ -110,7 +121,7 @@ class PipelineTest {
 
     @Test
     void changeIsBuiltOnTopOfTheOneThatIsBeingWritten() {
-        Pending order = commitWhileThePenIsWritten(ORDER_PEN);
+        PendingCommand order = commitWhileThePenIsWritten(ORDER_PEN);
 
         assertThat(order.result().resultNow().index()).isEqualTo(3);
     }
@@ -118,10 +129,10 @@ class PipelineTest {
     @Test
     void nothingIsLostWhereTheConfigurationMovesToANewTreeWithinABatch() {
         isNextBuilt.countDown();
-        List<Pending> items = IntStream.range(0, 3 * WorkingTree.CHANGES_MAX)
+        List<PendingCommand> items = IntStream.range(0, 3 * WorkingTree.CHANGES_MAX)
                 .mapToObj(i -> pending(update(SHOP, "/item[name=i" + i + "]/price", "1")))
                 .toList();
-        List<Pending> orders = IntStream.range(0, items.size())
+        List<PendingCommand> orders = IntStream.range(0, items.size())
                 .mapToObj(i -> pending(update(SHOP, "/order[id=1]/item", "\"i" + i + "\"")))
                 .toList();
 
@@ -135,7 +146,7 @@ class PipelineTest {
 
     @Test
     void nextBatchGrowsAsLongAsTheOneBeforeIsWritten() {
-        Pending last = pending(update(SHOP, "/item[name=ink]/price", "2"), isNextBuilt::countDown);
+        PendingCommand last = pending(update(SHOP, "/item[name=ink]/price", "2"), isNextBuilt::countDown);
         later.offer(pending(ORDER_PEN));
         later.offer(last);
 
@@ -150,7 +161,7 @@ class PipelineTest {
     void changeThatNeedsOneThatWasNotWrittenIsRefused() {
         isWritingRefused = true;
 
-        Pending order = commitWhileThePenIsWritten(ORDER_PEN);
+        PendingCommand order = commitWhileThePenIsWritten(ORDER_PEN);
 
         assertThat(((FailureException) order.result().exceptionNow()).failure()).isInstanceOf(Failure.Invalid.class);
     }
@@ -160,7 +171,7 @@ class PipelineTest {
     void atAStopNothingToChangeIsAnsweredOnlyIfTheSameChangeIsWritten(boolean refused) {
         isWritingRefused = refused;
         Operation price = update(SHOP, "/item[name=pen]/price", "1");
-        Pending same = pending(price);
+        PendingCommand same = pending(price);
         later.offer(pending(ORDER_PEN));
         committer.commit(List.of(pending(price), same), later);
 
@@ -176,7 +187,7 @@ class PipelineTest {
     void refusalForWhatIsBeingWrittenIsGivenOnlyIfThatIsWritten(boolean refused) {
         isWritingRefused = refused;
 
-        Pending again = commitWhileThePenIsWritten(CREATE_PEN);
+        PendingCommand again = commitWhileThePenIsWritten(CREATE_PEN);
 
         assertThat(again.result().isCompletedExceptionally()).isEqualTo(!refused);
         assertThat(memory.lastIndex()).isEqualTo(2);

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;

@@ -3,6 +3,9 @@ package dev.trimtab.core.transaction;
 import static dev.trimtab.core.transaction.OneTarget.delete;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.QuotedKeys;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,10 @@ package dev.trimtab.core.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.model.Path;

@@ -4,6 +4,8 @@ import static dev.trimtab.core.transaction.OneTarget.delete;
 import static dev.trimtab.core.transaction.OneTarget.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;

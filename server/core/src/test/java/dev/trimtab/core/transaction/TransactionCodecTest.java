@@ -2,6 +2,10 @@ package dev.trimtab.core.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.engine.json.Decoded;

@@ -5,6 +5,7 @@ import static dev.trimtab.core.transaction.OneTarget.replace;
 import static dev.trimtab.core.transaction.OneTarget.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Violation;
 import java.util.List;

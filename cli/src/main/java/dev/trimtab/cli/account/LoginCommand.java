@@ -1,0 +1,116 @@
+package dev.trimtab.cli.account;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.cli.client.Json;
+import dev.trimtab.cli.client.Session;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Failures;
+import dev.trimtab.cli.common.Files;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code login [--user NAME]}. */
+@Command(
+        name = Failures.LOGIN,
+        description = "Gets a token and keeps it for the commands that follow.",
+        footer = {
+            "",
+            "If the server has an identity provider, you confirm the login in a browser.",
+            "With --user, or if none answers, the password is asked for, or read from standard input when that is no terminal.",
+            "The server, the user and the files for TLS are those of the last login where they are left out.",
+            "The token is kept in ~/.config/trimtab/session.json, or in the file that TRIMTAB_SESSION names."
+        })
+public final class LoginCommand implements Callable<Integer> {
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "who logs in with a password; without it who did the last time")
+    private String user = "";
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "a file whose first line is the password")
+    private @Nullable Path passwordFile;
+
+    @Mixin
+    private final OutputOptions output;
+
+    public LoginCommand(Terminal terminal) {
+        this.terminal = terminal;
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (user.isEmpty() && passwordFile == null) {
+            Session place = server.loginPlace();
+            try (var api = new ApiClient(place.server(), "", place.tls())) {
+                Optional<JsonNode> issued = new DeviceLogin(api, terminal.err()).logIn();
+                if (issued.isPresent()) {
+                    return loggedIn(place, issued.get());
+                }
+            }
+        }
+        Session asked = server.loginAs(user);
+        String authorization = basic(asked.user(), password(asked));
+        return loggedIn(asked, issue(asked, authorization));
+    }
+
+    /** The answer has a name only if the server was not told one. */
+    private int loggedIn(Session asked, JsonNode issued) throws IOException {
+        String name = issued.path("name").asText(asked.user());
+        String expires = issued.path("expires").asText();
+        server.session()
+                .save(new Session(asked.server(), name, issued.path("token").asText(), expires, asked.tls()));
+        JsonNode shown = Json.object()
+                .put("server", asked.server().toString())
+                .put("user", name)
+                .put("expires", expires);
+        String end = expires.isEmpty() ? " as " + Plain.safe(name) : " until " + Plain.safe(expires);
+        output.print(shown, () -> List.of("logged in at " + asked.server() + end));
+        return ExitCode.OK;
+    }
+
+    private String password(Session asked) throws IOException {
+        return passwordFile != null
+                ? Files.text(passwordFile).lines().findFirst().orElse("")
+                : terminal.password("Password of " + asked.user() + " at " + asked.server() + ": ");
+    }
+
+    private static JsonNode issue(Session asked, String authorization) {
+        try (var api = new ApiClient(asked.server(), "", asked.tls())) {
+            return api.send(new ApiRequest("POST", "/api/v1/login").header("Authorization", authorization))
+                    .body();
+        }
+    }
+
+    /** Source: RFC 7617. */
+    private static String basic(String user, String password) {
+        if (user.indexOf(':') >= 0) {
+            throw new WrongInputException("the name of a user has no colon: '" + user + "'");
+        }
+        byte[] pair = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+        return "Basic " + Base64.getEncoder().encodeToString(pair);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.trimtab.cli.account;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.cli.client.Json;
+import dev.trimtab.cli.client.Session;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code password}. */
+@Command(
+        name = "password",
+        description = "Changes your own password. All your other logins end; this one goes on.",
+        footer = {
+            "",
+            "Both passwords are asked for, or are the first two lines of standard input when that is no terminal."
+        })
+public final class PasswordCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final OutputOptions output;
+
+    public PasswordCommand(Terminal terminal) {
+        this.terminal = terminal;
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Session session = server.loginAs("");
+        String present = terminal.password("Present password of " + session.user() + ": ");
+        String next = terminal.password("New password: ");
+        if (terminal.isInteractive() && !next.equals(terminal.password("The same again: "))) {
+            throw new WrongInputException("the new password was typed in two different ways; nothing is changed");
+        }
+        try (ApiClient api = server.connect()) {
+            var body = Json.object().put("current", present).put("password", next);
+            JsonNode issued = api.send(new ApiRequest("PUT", "/api/v1/me/password").body(body))
+                    .body();
+            server.session()
+                    .save(new Session(
+                            session.server(),
+                            session.user(),
+                            issued.path("token").asText(),
+                            issued.path("expires").asText(),
+                            session.tls()));
+            output.print(Json.object().put("user", session.user()), () -> List.of("your password is changed"));
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.trimtab.cli.common;
+
+import dev.trimtab.cli.client.ApiRequest;
+import java.time.Duration;
+import java.util.UUID;
+import picocli.CommandLine.Option;
+
+/** How a change is made. */
+public final class ChangeOptions {
+    /** For backends, where the server chooses. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
+
+    @Option(names = "--comment", paramLabel = "TEXT", description = "why, for the history; up to 1,000 characters")
+    private String comment = "";
+
+    @Option(names = "--dry-run", description = "validates and prints the difference; nothing is changed")
+    private boolean dryRun;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "waits up to so long until the target's backend has applied the change")
+    private int waitSeconds;
+
+    @Option(
+            names = "--undo-if-refused",
+            description = "waits, and undoes the change on all targets if a backend refuses it")
+    private boolean undoIfRefused;
+
+    @Option(
+            names = "--idempotency-key",
+            paramLabel = "KEY",
+            description = "the key of an earlier try: what that one has done is not done again")
+    private String idempotencyKey = "";
+
+    public boolean dryRun() {
+        return dryRun;
+    }
+
+    /** Whether the answer is to say what became of the change at the backends. */
+    boolean waits() {
+        return waitSeconds > 0 || undoIfRefused;
+    }
+
+    /** The request with everything that the options ask for. */
+    public ApiRequest apply(ApiRequest request) {
+        // A header cannot carry every character of a comment; the query can.
+        ApiRequest asked = comment.isEmpty() ? request : request.query("comment", comment);
+        if (dryRun) {
+            return asked.query("dry-run", "true");
+        }
+        String key = idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey;
+        asked = asked.header("Idempotency-Key", key);
+        if (undoIfRefused) {
+            asked = asked.query("undo-if-refused", "true").longerBy(LONGEST_WAIT);
+        }
+        return waitSeconds > 0
+                ? asked.header("Prefer", "wait=" + waitSeconds).longerBy(Duration.ofSeconds(waitSeconds))
+                : asked;
+    }
+}

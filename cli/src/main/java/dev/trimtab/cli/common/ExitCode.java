@@ -1,0 +1,27 @@
+package dev.trimtab.cli.common;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** What the process ends with. */
+public final class ExitCode {
+    public static final int OK = 0;
+    public static final int REFUSED = 1;
+    public static final int USAGE = 2;
+    /** Nobody answers, the server could not decide, or what became of a change is not known. */
+    public static final int NO_VERDICT = 3;
+
+    public static final Map<String, String> MEANINGS = meanings();
+
+    private ExitCode() {}
+
+    private static Map<String, String> meanings() {
+        Map<String, String> meanings = new LinkedHashMap<>();
+        meanings.put(" " + OK, "done");
+        meanings.put(" " + REFUSED, "the server refused it, or you did when you were asked");
+        meanings.put(" " + USAGE, "the command line or a file that it names is wrong; nothing was changed");
+        meanings.put(" " + NO_VERDICT, "no server answers, or the outcome is not known");
+        return Collections.unmodifiableMap(meanings);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.trimtab.cli.common;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Json;
+import dev.trimtab.cli.client.NoAnswerException;
+import dev.trimtab.cli.client.Problem;
+import dev.trimtab.cli.client.Problem.Violation;
+import dev.trimtab.cli.client.RefusedException;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.OutputOptions.Form;
+import dev.trimtab.cli.text.Plain;
+import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Says on standard error why a command failed, and chooses the exit code. People get a sentence and a line for each broken rule, programs the
+ * document that they asked for with {@code -o}.
+ */
+public final class Failures implements IExecutionExceptionHandler, IParameterExceptionHandler {
+    /** The name of the one command that needs no login. */
+    public static final String LOGIN = "login";
+
+    @Override
+    public int handleParseException(ParameterException wrong, String[] words) {
+        CommandLine command = wrong.getCommandLine();
+        say(command.getErr(), OutputOptions.of(List.of(words)), "wrong use", text(wrong));
+        if (OutputOptions.of(List.of(words)) == Form.table) {
+            CommandLine.UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
+            command.getErr().println("'" + command.getCommandSpec().qualifiedName() + " --help' shows what it takes");
+        }
+        return ExitCode.USAGE;
+    }
+
+    @Override
+    public int handleExecutionException(Exception failure, CommandLine command, ParseResult words) throws Exception {
+        PrintWriter err = command.getErr();
+        Form form = OutputOptions.of(words.originalArgs());
+        switch (failure) {
+            case RefusedException refused -> {
+                return refused(command, form, refused.problem());
+            }
+            case NoAnswerException none -> {
+                say(err, form, "no answer", text(none));
+                return ExitCode.NO_VERDICT;
+            }
+            case WrongInputException wrong -> say(err, form, "wrong input", text(wrong));
+            case FileSystemException file -> say(err, form, "wrong input", unusable(file));
+            default -> throw failure;
+        }
+        return ExitCode.USAGE;
+    }
+
+    /** Says to a person why something failed that they may try again. */
+    public static void explain(PrintWriter err, RuntimeException failure) {
+        if (failure instanceof RefusedException refused) {
+            lines(refused.problem()).forEach(err::println);
+        } else {
+            err.println("trimtab: " + text(failure));
+        }
+    }
+
+    private static int refused(CommandLine command, Form form, Problem problem) {
+        JsonNode document = problem.document().isMissingNode()
+                ? document("refused", sentence(problem)).put("status", problem.status())
+                : problem.document();
+        OutputOptions.print(command.getErr(), form, document, () -> lines(problem));
+        if (form == Form.table
+                && problem.unauthenticated()
+                && !command.getCommandName().equals(LOGIN)) {
+            command.getErr().println("log in: trimtab login --user NAME");
+        }
+        return problem.undecided() ? ExitCode.NO_VERDICT : ExitCode.REFUSED;
+    }
+
+    /** Programs get an object of the same kind as the server's. */
+    private static void say(PrintWriter err, Form form, String title, String sentence) {
+        OutputOptions.print(err, form, document(title, sentence), () -> List.of("trimtab: " + sentence));
+    }
+
+    private static ObjectNode document(String title, String detail) {
+        return Json.object().put("title", title).put("detail", detail);
+    }
+
+    private static String text(Exception failure) {
+        return Plain.safe(String.valueOf(failure.getMessage()));
+    }
+
+    private static String unusable(FileSystemException failure) {
+        if (failure instanceof NoSuchFileException) {
+            return "there is no file " + failure.getFile();
+        }
+        String reason = failure.getReason() == null ? failure.getClass().getSimpleName() : failure.getReason();
+        return "file " + failure.getFile() + " cannot be used: " + reason;
+    }
+
+    private static List<String> lines(Problem problem) {
+        List<String> lines = new ArrayList<>();
+        lines.add("trimtab: " + sentence(problem));
+        boolean ofOneTarget =
+                problem.violations().stream().map(Violation::target).distinct().count() == 1;
+        problem.violations().forEach(violation -> lines.add(line(violation, ofOneTarget)));
+        if (problem.refusals().size() > 1) {
+            problem.refusals()
+                    .forEach(refusal -> lines.add(Plain.safe("  " + refusal.target() + ": " + refusal.reason())));
+        }
+        if (problem.conflicts().size() > 1) {
+            problem.conflicts()
+                    .forEach(conflict -> lines.add(Plain.safe("  " + conflict.target() + ": " + conflict.path())));
+        }
+        return lines;
+    }
+
+    private static String sentence(Problem problem) {
+        int broken = problem.violations().size();
+        if (broken > 0) {
+            return "refused, nothing was changed: " + (broken == 1 ? "a rule is" : broken + " rules are") + " broken";
+        }
+        String why = !problem.detail().isEmpty() ? problem.detail() : problem.title();
+        return why.isEmpty() ? "the server refused it with status " + problem.status() : Plain.safe(why);
+    }
+
+    private static String line(Violation violation, boolean ofOneTarget) {
+        String target = ofOneTarget ? "" : violation.target() + ": ";
+        String value = violation.value().isEmpty() ? "" : " = " + violation.value();
+        return Plain.safe(
+                "  " + target + violation.path() + value + ": " + violation.message() + " (" + violation.rule() + ")");
+    }
+}

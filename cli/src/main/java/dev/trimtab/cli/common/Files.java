@@ -1,0 +1,40 @@
+package dev.trimtab.cli.common;
+
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.Encodings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Files that the person named. */
+public final class Files {
+    private static final int BYTES_MAX = DocumentReader.DEFAULT.charactersMax();
+
+    private Files() {}
+
+    /**
+     * The text of a file.
+     *
+     * @throws WrongInputException when it cannot be read as Unicode text
+     */
+    public static String text(Path file) {
+        try (InputStream in = java.nio.file.Files.newInputStream(file)) {
+            return text(file.toString(), in);
+        } catch (NoSuchFileException e) {
+            throw new WrongInputException("there is no file " + file, e);
+        } catch (IOException e) {
+            throw new WrongInputException("file " + file + " cannot be read as text", e);
+        }
+    }
+
+    /** The same of a stream, which messages call {@code name}. */
+    public static String text(String name, InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+        if (bytes.length > BYTES_MAX) {
+            throw new WrongInputException(name + " has more than " + BYTES_MAX + " bytes");
+        }
+        return InputFile.naming(name, () -> Encodings.decode(bytes));
+    }
+}

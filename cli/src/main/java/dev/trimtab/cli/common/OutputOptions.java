@@ -1,0 +1,71 @@
+package dev.trimtab.cli.common;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.text.DocumentText;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+
+/** In which form a result is printed. */
+public final class OutputOptions {
+    /** The forms, as they are typed. */
+    enum Form {
+        table,
+        json,
+        yaml
+    }
+
+    private static final Pattern OPTION = Pattern.compile("(?:-o|--output)[= ]?(table|json|yaml)(?: |$)");
+
+    private final Terminal terminal;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORM",
+            defaultValue = "table",
+            description = "table for people, json or yaml for programs: the API's own document")
+    private Form form = Form.table;
+
+    public OutputOptions(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /** The form that the words of a command line ask for, also where the rest of them is wrong. */
+    static Form of(List<String> words) {
+        Form asked = Form.table;
+        for (int i = 0; i < words.size(); i++) {
+            Matcher option = OPTION.matcher(words.get(i) + (i + 1 < words.size() ? " " + words.get(i + 1) : ""));
+            asked = option.lookingAt() ? Form.valueOf(option.group(1)) : asked;
+        }
+        return asked;
+    }
+
+    boolean forPeople() {
+        return form == Form.table;
+    }
+
+    /** Prints the document, or for people {@code lines}. */
+    public void print(JsonNode document, Supplier<List<String>> lines) {
+        print(terminal.out(), form, document, lines);
+    }
+
+    /** The same for one of several documents that follow one another. */
+    public void printOneOfMany(JsonNode document, Supplier<List<String>> lines) {
+        switch (form) {
+            case json -> terminal.out().println(document);
+            case yaml -> terminal.out().println("---\n" + DocumentText.yaml(document));
+            case table -> lines.get().forEach(terminal.out()::println);
+        }
+    }
+
+    public static void print(PrintWriter out, Form form, JsonNode document, Supplier<List<String>> lines) {
+        switch (form) {
+            case json -> out.println(DocumentText.json(document));
+            case yaml -> out.println(DocumentText.yaml(document));
+            case table -> lines.get().forEach(out::println);
+        }
+    }
+}

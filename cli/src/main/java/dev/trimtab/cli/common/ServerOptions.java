@@ -1,0 +1,122 @@
+package dev.trimtab.cli.common;
+
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.Session;
+import dev.trimtab.cli.client.SessionFile;
+import dev.trimtab.cli.client.TlsFiles;
+import dev.trimtab.cli.client.WrongInputException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Which server, and in whose name. */
+public final class ServerOptions {
+    private static final URI DEFAULT = URI.create("http://127.0.0.1:8080");
+
+    private final Terminal terminal;
+
+    @Option(
+            names = "--server",
+            paramLabel = "URL",
+            description = "the server; without it the one of the last login, or http://127.0.0.1:8080")
+    private @Nullable URI server;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "a file with a bearer token, in place of the last login's")
+    private @Nullable Path tokenFile;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            description = "PEM certificates of the authorities that the server's is checked with; login remembers it")
+    private @Nullable Path authorities;
+
+    @Option(names = "--cert", paramLabel = "FILE", description = "PEM certificate that the server asks for; the same")
+    private @Nullable Path certificate;
+
+    @Option(names = "--key", paramLabel = "FILE", description = "its PEM key, where that is not in the same file")
+    private @Nullable Path key;
+
+    public ServerOptions(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /**
+     * A client of the server. The token of a login goes to the server it is from and to no other.
+     *
+     * @throws WrongInputException when the URL or a file is wrong
+     */
+    public ApiClient connect() throws IOException {
+        Optional<Session> session = session().load();
+        URI address = server != null ? server : session.map(Session::server).orElse(DEFAULT);
+        Optional<Session> there = session.filter(s -> s.server().equals(address));
+        String token = tokenFile != null
+                ? Files.text(tokenFile).strip()
+                : there.map(Session::token).orElse("");
+        return new ApiClient(checked(address), token, tls(there));
+    }
+
+    /**
+     * Where to log in, and as whom: what the options leave open is as in the last login.
+     *
+     * @param user empty for the user of the last login
+     * @return a session without a token
+     * @throws WrongInputException when no user is known
+     */
+    public Session loginAs(String user) throws IOException {
+        Optional<Session> last = lastSession();
+        URI address =
+                checked(server != null ? server : last.map(Session::server).orElse(DEFAULT));
+        Optional<Session> there = last.filter(s -> s.server().equals(address));
+        String name = user.isEmpty() ? there.map(Session::user).orElse("") : user;
+        if (name.isEmpty()) {
+            throw new WrongInputException("nobody has logged in at " + address + " yet: who are you? --user NAME");
+        }
+        return new Session(address, name, "", "", tls(there));
+    }
+
+    /** Where to log in, for whoever the server will say it is: a session without a user and a token. */
+    public Session loginPlace() throws IOException {
+        Optional<Session> last = lastSession();
+        URI address =
+                checked(server != null ? server : last.map(Session::server).orElse(DEFAULT));
+        return new Session(address, "", "", "", tls(last.filter(s -> s.server().equals(address))));
+    }
+
+    /** A login replaces a file that is damaged. */
+    private Optional<Session> lastSession() throws IOException {
+        try {
+            return session().load();
+        } catch (WrongInputException _) {
+            return Optional.empty();
+        }
+    }
+
+    private TlsFiles tls(Optional<Session> session) {
+        if (key != null && certificate == null) {
+            throw new WrongInputException("--key is the key of a certificate: give --cert too");
+        }
+        TlsFiles known = session.map(Session::tls).orElse(TlsFiles.NONE);
+        return new TlsFiles(
+                authorities != null ? authorities : known.authorities(),
+                certificate != null ? certificate : known.certificate(),
+                certificate == null ? known.key() : key != null ? key : certificate);
+    }
+
+    public SessionFile session() {
+        return new SessionFile(terminal.sessionFile());
+    }
+
+    private static URI checked(URI address) {
+        boolean web = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
+        if (!web || address.getHost() == null) {
+            throw new WrongInputException("the server '" + address + "' is not a URL such as " + DEFAULT);
+        }
+        return address;
+    }
+}

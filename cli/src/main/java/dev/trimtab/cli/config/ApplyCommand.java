@@ -1,0 +1,116 @@
+package dev.trimtab.cli.config;
+
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.PlannedChange;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code apply -f FILE...}. */
+@Command(
+        name = "apply",
+        description =
+                "Makes the changes of files, of any number of targets, in one transaction; shows the difference first.",
+        footer = {
+            "",
+            "A file has JSON, or YAML with one document or several. Each is an operation:",
+            "",
+            "  target: acme",
+            "  path: /traffic-class[traffic-class-id=gold]    # all of the target when left out",
+            "  operation: update                              # or create, replace, delete; update when left out",
+            "  value: {qci: 4, arp: 2}",
+            "",
+            "or a list of them, or an object with 'operations', as POST /api/v1/transactions takes it,",
+            "with its 'revisions' and 'comment'.",
+            "With --target each document is what",
+            "'trimtab get --target T --content config --no-defaults -o yaml' prints."
+        })
+public final class ApplyCommand implements Callable<Integer> {
+    private static final String FILE_ENDINGS = "(?i).*\\.(json|ya?ml)";
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Option(
+            names = {"-f", "--file"},
+            required = true,
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "a file, a folder with some, or - for standard input")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "the files are configurations of this target")
+    private String target = "";
+
+    @Option(names = "--replace", description = "with --target: what the files together leave out is deleted")
+    private boolean replace;
+
+    @Mixin
+    private final PlannedChange change;
+
+    public ApplyCommand(Terminal terminal) {
+        this.terminal = terminal;
+        server = new ServerOptions(terminal);
+        change = new PlannedChange(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (replace && target.isEmpty()) {
+            throw new WrongInputException("--replace needs --target; in a file, write 'operation: replace'");
+        }
+        var transaction = new FileTransaction(target, replace);
+        for (Path file : allFiles()) {
+            transaction.add(terminal.file(file));
+        }
+        if (transaction.operations().isEmpty()) {
+            throw new WrongInputException("there is nothing in " + files);
+        }
+        transaction.operations().stream()
+                .flatMap(operation -> operation.path().warnings().stream())
+                .distinct()
+                .forEach(terminal::warn);
+        try (ApiClient api = server.connect()) {
+            return change.make(api, transaction.body(api));
+        }
+    }
+
+    private List<Path> allFiles() throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (Path named : files) {
+            all.addAll(java.nio.file.Files.isDirectory(named) ? filesIn(named) : List.of(named));
+        }
+        return all;
+    }
+
+    private List<Path> filesIn(Path folder) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> inside = java.nio.file.Files.list(folder)) {
+            for (Path file : inside.sorted().toList()) {
+                String name = String.valueOf(file.getFileName());
+                if (!java.nio.file.Files.isDirectory(file)) {
+                    if (name.matches(FILE_ENDINGS)) {
+                        found.add(file);
+                    }
+                } else if (!name.startsWith(".") && !files.contains(file)) {
+                    terminal.warn("the folder " + file + " is skipped; name it to apply its files");
+                }
+            }
+        }
+        return found;
+    }
+}

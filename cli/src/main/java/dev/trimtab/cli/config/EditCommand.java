@@ -1,0 +1,163 @@
+package dev.trimtab.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.client.Json;
+import dev.trimtab.cli.client.NoAnswerException;
+import dev.trimtab.cli.client.RefusedException;
+import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Schemas;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Failures;
+import dev.trimtab.cli.common.PlannedChange;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.TargetOption;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.DocumentText;
+import dev.trimtab.cli.value.ModelNode;
+import dev.trimtab.cli.value.TypedValues;
+import dev.trimtab.cli.value.TypedValues.Nulls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code edit --target T [PATH]}. */
+@Command(
+        name = "edit",
+        description = "Opens the configuration at a path in an editor, shows the difference, and makes the change.",
+        footer = {
+            "",
+            "The editor is that of VISUAL or EDITOR, or vi. Nothing is changed if somebody else has changed the same."
+        })
+public final class EditCommand implements Callable<Integer> {
+    private static final String CHANGE_SETS = "/api/v1/change-sets";
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final TargetOption target = new TargetOption();
+
+    @Parameters(index = "0", arity = "0..1", defaultValue = "/", paramLabel = "PATH", description = "all when left out")
+    private ConfigPath path = ConfigPath.ROOT;
+
+    @Mixin
+    private final PlannedChange change;
+
+    public EditCommand(Terminal terminal) {
+        this.terminal = terminal;
+        server = new ServerOptions(terminal);
+        change = new PlannedChange(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ApiClient api = server.connect()) {
+            JsonNode before = read(api);
+            Path file = java.nio.file.Files.createTempFile("trimtab-" + target.name() + "-", ".yaml");
+            java.nio.file.Files.writeString(
+                    file,
+                    "# " + target.name() + " " + path.text()
+                            + "\n# Save it and leave the editor; the difference is shown before anything is changed.\n"
+                            + DocumentText.yaml(before) + "\n");
+            return edit(api, file, before);
+        }
+    }
+
+    private JsonNode read(ApiClient api) {
+        return api.send(ResourceUrls.data("GET", target.name(), path)
+                        .query("content", "config")
+                        .query("defaults", "false"))
+                .body();
+    }
+
+    /** Goes on until the text is taken or the person gives up, who then keeps the text. */
+    private int edit(ApiClient api, Path file, JsonNode before) throws IOException {
+        ModelNode at = ModelNode.root(() -> Schemas.of(api, target.name())).at(path);
+        while (true) {
+            if (!terminal.edit(file)) {
+                java.nio.file.Files.delete(file);
+                throw new WrongInputException("the editor failed; nothing was changed");
+            }
+            try {
+                JsonNode after = TypedValues.of(terminal.file(file).document(), at, Nulls.DROP);
+                int code = after.equals(before) ? unchanged() : commit(api, before, after);
+                if (code == ExitCode.OK) {
+                    java.nio.file.Files.delete(file);
+                } else {
+                    sayWhereItIs(file);
+                }
+                return code;
+            } catch (RefusedException | WrongInputException e) {
+                Failures.explain(terminal.err(), e);
+                boolean overtaken = e instanceof RefusedException refused
+                        && refused.problem().conflict();
+                if (overtaken || !terminal.agrees("Edit it again?")) {
+                    sayWhereItIs(file);
+                    return ExitCode.REFUSED;
+                }
+            } catch (NoAnswerException e) {
+                sayWhereItIs(file);
+                throw e;
+            }
+        }
+    }
+
+    private int unchanged() {
+        terminal.err().println("trimtab: nothing to change");
+        return ExitCode.OK;
+    }
+
+    private void sayWhereItIs(Path file) {
+        terminal.err().println("trimtab: your text is kept in " + file);
+    }
+
+    /** Makes the change through a change set, which notices what others change in the same places, and nothing else. */
+    private int commit(ApiClient api, JsonNode before, JsonNode after) throws IOException {
+        ObjectNode title = Json.object().put("title", "edit of " + target.name());
+        String id = api.send(new ApiRequest("POST", CHANGE_SETS).body(title))
+                .body()
+                .path("id")
+                .asText();
+        String changeSet = CHANGE_SETS + "/" + id;
+        try {
+            api.send(new ApiRequest("POST", changeSet + "/operations").body(replacement(after)));
+            if (!read(api).equals(before)) { // from now on the change set notices it
+                terminal.err()
+                        .println("trimtab: somebody else has changed it while you were editing; nothing was changed");
+                return ExitCode.REFUSED;
+            }
+            return change.commit(api, changeSet);
+        } finally {
+            discard(api, changeSet);
+        }
+    }
+
+    private static void discard(ApiClient api, String changeSet) {
+        try {
+            api.send(new ApiRequest("DELETE", changeSet));
+        } catch (RefusedException | NoAnswerException _) {
+            // It is committed, or expires by itself.
+        }
+    }
+
+    private ObjectNode replacement(JsonNode value) {
+        ObjectNode body = Json.object();
+        body.putArray("operations")
+                .addObject()
+                .put("operation", "replace")
+                .put("target", target.name())
+                .put("path", path.text())
+                .set("value", value);
+        return body;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.trimtab.cli.config;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.client.Json;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.InputFile;
+import dev.trimtab.cli.value.ModelNode;
+import dev.trimtab.cli.value.TypedValues;
+import dev.trimtab.cli.value.TypedValues.Nulls;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.Node;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One operation of {@code apply}, before its value has types.
+ *
+ * @param file the name of the file that it is from
+ * @param kind create, update, replace or delete; the server refuses any other
+ */
+record FileOperation(
+        String file,
+        String kind,
+        String target,
+        ConfigPath path,
+        @Nullable Node value) {
+    private static final List<String> MEMBERS = List.of("operation", "target", "path", "value");
+
+    /**
+     * Reads an operation. What is left out has its default; what is there but blank is refused.
+     *
+     * @throws DocumentException for what is no operation
+     */
+    static FileOperation of(String file, Node node) {
+        if (!(node instanceof Node.Mapping object) || !object.members().containsKey("target")) {
+            throw new DocumentException(
+                    node.line(), "an operation has no 'target'; is it a configuration? then give --target");
+        }
+        object.members().forEach((name, member) -> {
+            if (!MEMBERS.contains(name)) {
+                throw new DocumentException(member.line(), "'" + name + "' is unknown here; known are " + MEMBERS);
+            }
+        });
+        Node value = object.members().get("value");
+        if (value != null && value.isNull()) {
+            throw new DocumentException(
+                    value.line(),
+                    "the value is blank; write \"\" for an empty text, or 'operation: delete' without it");
+        }
+        return new FileOperation(
+                file, text(object, "operation", "update"), text(object, "target", ""), path(object), value);
+    }
+
+    private static ConfigPath path(Node.Mapping object) {
+        String text = text(object, "path", "/");
+        try {
+            return new ConfigPath(text);
+        } catch (WrongInputException e) {
+            throw new DocumentException(
+                    object.members().getOrDefault("path", object).line(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String text(Node.Mapping object, String name, String fallback) {
+        Node member = object.members().get(name);
+        if (member == null) {
+            return fallback;
+        }
+        if (!(member instanceof Node.Scalar scalar)) {
+            throw new DocumentException(member.line(), "the " + name + " is not a text");
+        }
+        if (scalar.isNull() || scalar.text().isBlank()) {
+            String hint = name.equals("path") ? "; write / for all of the target" : "";
+            throw new DocumentException(member.line(), "the " + name + " is blank" + hint);
+        }
+        return scalar.text();
+    }
+
+    /** As {@code POST /api/v1/transactions} takes it. */
+    ObjectNode json(ModelNode root) {
+        ObjectNode json =
+                Json.object().put("operation", kind).put("target", target).put("path", path.text());
+        Node given = value;
+        if (given != null) {
+            Nulls nulls = kind.equals("update") ? Nulls.REFUSE : Nulls.DROP;
+            json.set("value", InputFile.naming(file, () -> TypedValues.of(given, root.at(path), nulls)));
+        }
+        return json;
+    }
+}

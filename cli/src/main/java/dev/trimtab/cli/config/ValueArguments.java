@@ -1,0 +1,87 @@
+package dev.trimtab.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.client.Json;
+import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Schemas;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.InputFile;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.value.ModelNode;
+import dev.trimtab.cli.value.TypedValues;
+import dev.trimtab.cli.value.TypedValues.Nulls;
+import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.Node;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What to write where. */
+final class ValueArguments {
+    private final Terminal terminal;
+
+    @Parameters(index = "0", paramLabel = "PATH", description = "such as /site[site-id=a]/slice[slice-id=b]/sst")
+    private ConfigPath path = ConfigPath.ROOT;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "VALUE",
+            description = "JSON (RFC 7951), or a single value without quotes, whose type the model decides")
+    private @Nullable String value;
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "reads the value as JSON or YAML from a file, or from standard input when it is -")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--replace",
+            description = "makes it exactly the value, where otherwise the value is merged into it")
+    private boolean replace;
+
+    ValueArguments(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /** @throws WrongInputException when there is not exactly one value, or it cannot be read */
+    private Node value() throws IOException {
+        if (value != null && file == null) {
+            return argument(value);
+        }
+        if (value == null && file != null) {
+            return terminal.file(file).document();
+        }
+        throw new WrongInputException("give one of VALUE and --file");
+    }
+
+    private static Node argument(String text) {
+        return DocumentReader.beginsAsJson(text)
+                ? InputFile.naming("VALUE", () -> DocumentReader.DEFAULT.json(text))
+                : new Node.Scalar(1, text, !Json.value(text).isTextual());
+    }
+
+    /** A leaf and a leaf-list have nothing to merge: they are put. An object that is merged deletes its members that are null. */
+    ApiRequest request(ApiClient api, String target) throws IOException {
+        ModelNode at = ModelNode.root(() -> Schemas.of(api, target)).at(replace ? path.requireNotBlank() : path);
+        JsonNode body = TypedValues.of(value(), at, replace ? Nulls.DROP : Nulls.KEEP);
+        boolean merged = !replace && (body.isObject() || hasObjects(body));
+        return merged
+                ? ResourceUrls.data("PATCH", target, path)
+                        .query("create", "true")
+                        .header("Content-Type", "application/merge-patch+json")
+                        .body(body)
+                : ResourceUrls.data("PUT", target, path).body(body);
+    }
+
+    private static boolean hasObjects(JsonNode body) {
+        return body.isArray() && StreamSupport.stream(body.spliterator(), false).anyMatch(JsonNode::isObject);
+    }
+}

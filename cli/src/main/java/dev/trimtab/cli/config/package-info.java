@@ -1,0 +1,5 @@
+/** Commands that read and change configurations. */
+@NullMarked
+package dev.trimtab.cli.config;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+package dev.trimtab.cli.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.client.RefusedException;
+import dev.trimtab.cli.client.ServerEvents;
+import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.cli.common.ChangePrinter;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code watch [--target T [PATH]]}. */
+@Command(
+        name = "watch",
+        description =
+                "Shows changes as they are made, what backends answer, and how targets are, until it is interrupted.",
+        footer = {
+            "",
+            "Example: trimtab watch --target acme /site[site-id=berlin]",
+            "Programs get one JSON object a line, or one YAML document each."
+        })
+public final class WatchCommand implements Callable<Integer> {
+    private final Terminal terminal;
+    private final ChangePrinter printer;
+    /** How each target was when it was last told. */
+    private final Map<String, String> states = new HashMap<>();
+
+    private boolean ready;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "only this one; all when left out")
+    private String target = "";
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            defaultValue = "/",
+            paramLabel = "PATH",
+            description = "only changes there, below, or of what it is in; needs a target")
+    private ConfigPath path = ConfigPath.ROOT;
+
+    @Mixin
+    private final OutputOptions output;
+
+    public WatchCommand(Terminal terminal) {
+        this.terminal = terminal;
+        printer = new ChangePrinter(terminal.ansi());
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (target.isEmpty() && !path.elements().isEmpty()) {
+            throw new WrongInputException("a path is in a target: give --target too");
+        }
+        try (ApiClient api = server.connect()) {
+            new ServerEvents(api)
+                    .follow(
+                            (name, data) -> {
+                                happened(api, name, data);
+                                return !terminal.out().checkError(); // which is so when nobody reads any more
+                            },
+                            reason -> terminal.err().println("trimtab: " + reason));
+            return ExitCode.OK;
+        }
+    }
+
+    private void happened(ApiClient api, String name, JsonNode data) {
+        switch (name) {
+            case "transaction" -> edits(api, data).ifPresent(change -> print(name, change, changed(change)));
+            case "answer" -> tell(name, data, "target", Plain.time(data.path("time")) + "  " + answer(data));
+            case "target" -> {
+                String state = state(data);
+                if (!state.equals(states.put(Plain.of(data.path("name")), state))) {
+                    tell(name, data, "name", Plain.of(data.path("name")) + ": " + state);
+                }
+            }
+            case "target-gone" -> tell(name, data, "name", Plain.of(data.path("name")) + ": the target is gone");
+            case "ready" -> ready = true;
+            case "missed" ->
+                terminal.err()
+                        .println("trimtab: changes up to transaction " + Plain.of(data.path("transaction"))
+                                + " are missing here; 'trimtab transactions' may still have them");
+            default -> {} // of models and of what a later server tells
+        }
+    }
+
+    /** Prints news of a target; how everything was at the begin is no news. */
+    private void tell(String name, JsonNode data, String nameOfTarget, String line) {
+        boolean wanted = target.isEmpty() || data.path(nameOfTarget).asText().equals(target);
+        if (ready && wanted && path.elements().isEmpty()) {
+            print(name, data, List.of(line));
+        }
+    }
+
+    private void print(String name, JsonNode data, List<String> lines) {
+        output.printOneOfMany(((ObjectNode) data).put("event", name), () -> lines);
+    }
+
+    /** The transaction with those of its edits that were asked for; empty when there are none, or it is hidden by now. */
+    private Optional<JsonNode> edits(ApiClient api, JsonNode transaction) {
+        if (!target.isEmpty()
+                && !transaction.path("targets").findValuesAsText("target").contains(target)) {
+            return Optional.empty();
+        }
+        JsonNode whole;
+        try {
+            whole = api.send(ApiRequest.get("/api/v1/transactions/"
+                            + transaction.path("transaction").asText()))
+                    .body();
+        } catch (RefusedException _) {
+            return Optional.empty();
+        }
+        ArrayNode targets = (ArrayNode) whole.path("targets");
+        targets.removeIf(
+                each -> !target.isEmpty() && !each.path("target").asText().equals(target));
+        boolean found = path.elements().isEmpty();
+        for (JsonNode each : targets) {
+            ArrayNode edits = each.withArray("edits");
+            edits.removeIf(
+                    edit -> !path.overlaps(new ConfigPath(edit.path("path").asText())));
+            found |= !edits.isEmpty();
+        }
+        return found ? Optional.of(whole) : Optional.empty();
+    }
+
+    private List<String> changed(JsonNode change) {
+        String comment = Plain.of(change.path("comment"));
+        List<String> lines = new ArrayList<>();
+        lines.add(Plain.time(change.path("time")) + "  transaction " + Plain.of(change.path("transaction")) + " by "
+                + Plain.of(change.path("principal")) + (comment.isEmpty() ? "" : ": " + comment));
+        printer.difference(change.path("targets")).forEach(line -> lines.add("  " + line));
+        return lines;
+    }
+
+    private static String answer(JsonNode data) {
+        String reason = Plain.of(data.path("reason"));
+        return Plain.of(data.path("target")) + ": revision " + Plain.of(data.path("revision")) + " "
+                + Plain.of(data.path("status")) + (reason.isEmpty() ? "" : ": " + reason);
+    }
+
+    private static String state(JsonNode data) {
+        JsonNode state = data.path("state");
+        return Plain.of(data.path("model")) + " " + Plain.of(data.path("version")) + ", connection "
+                + Plain.of(state.path("connection")) + ", sync " + Plain.of(state.path("sync"));
+    }
+}

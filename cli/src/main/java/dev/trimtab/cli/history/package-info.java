@@ -1,0 +1,5 @@
+/** Commands for transactions, events and the audit log. */
+@NullMarked
+package dev.trimtab.cli.history;
+
+import org.jspecify.annotations.NullMarked;

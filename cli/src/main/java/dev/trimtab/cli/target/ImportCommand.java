@@ -1,0 +1,141 @@
+package dev.trimtab.cli.target;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.cli.client.RefusedException;
+import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Plain;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code import}. */
+@Command(
+        name = "import",
+        description =
+                "Makes what a device has configured the configuration of its target. With --address and --model the"
+                        + " target is added first.")
+public final class ImportCommand implements Callable<Integer> {
+    private static final int TRIES = 15;
+
+    @Parameters(index = "0", paramLabel = "TARGET", description = "the target's name")
+    private String target = "";
+
+    @Option(names = "--address", paramLabel = "HOST", description = "where the device is, for a new target")
+    private String address = "";
+
+    @Option(names = "--port", paramLabel = "PORT", description = "its port; 9339 when left out")
+    private int port;
+
+    @Option(names = "--model", paramLabel = "NAME/VERSION", description = "the model of a new target")
+    private String model = "";
+
+    @Option(names = "--credentials", paramLabel = "FOLDER", description = "the server's credentials for the device")
+    private String credentials = "";
+
+    @Option(names = "--no-tls", description = "the device does not speak TLS")
+    private boolean plain;
+
+    @Option(names = "--dry-run", description = "only shows what would be imported")
+    private boolean dryRun;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final OutputOptions output;
+
+    public ImportCommand(Terminal terminal) {
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        String url = ResourceUrls.target(target) + "/import";
+        try (ApiClient api = server.connect()) {
+            if (!address.isEmpty()) {
+                api.send(new ApiRequest("POST", "/api/v1/targets").body(settings()));
+            }
+            JsonNode found = preview(api, url);
+            if (dryRun) {
+                output.print(found, () -> lines(found));
+                return ExitCode.OK;
+            }
+            JsonNode answer = api.send(new ApiRequest("POST", url)).body();
+            output.print(answer, () -> {
+                List<String> lines = new ArrayList<>(ChangeText.committed(answer));
+                lines.addAll(left(found));
+                return lines;
+            });
+            return ExitCode.OK;
+        }
+    }
+
+    private ObjectNode settings() {
+        String[] parts = model.split("/", 2);
+        if (parts.length != 2) {
+            throw new dev.trimtab.cli.client.WrongInputException(
+                    "--model is the name and the version, such as openconfig/1.0.0");
+        }
+        ObjectNode settings = JsonNodeFactory.instance.objectNode();
+        settings.put("name", target).put("model", parts[0]).put("version", parts[1]);
+        ObjectNode connection = settings.putObject("connection").put("address", address);
+        if (port != 0) {
+            connection.put("port", port);
+        }
+        if (plain) {
+            connection.put("tls", false);
+        }
+        if (!credentials.isEmpty()) {
+            connection.put("credentials", credentials);
+        }
+        return settings;
+    }
+
+    /** The connection to a new device takes a moment. */
+    private static JsonNode preview(ApiClient api, String url) throws InterruptedException {
+        for (int i = 1; ; i++) {
+            try {
+                return api.send(ApiRequest.get(url)).body();
+            } catch (RefusedException e) {
+                if (i == TRIES || e.problem().status() != 503) {
+                    throw e;
+                }
+                TimeUnit.SECONDS.sleep(1);
+            }
+        }
+    }
+
+    private static List<String> lines(JsonNode found) {
+        List<String> lines = new ArrayList<>(found.path("configuration")
+                .toPrettyString()
+                .lines()
+                .map(Plain::safe)
+                .toList());
+        lines.addAll(left(found));
+        return lines;
+    }
+
+    private static List<String> left(JsonNode found) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode one : found.path("foreign")) {
+            lines.add("left on the device: " + Plain.of(one.path("path")) + ": " + Plain.of(one.path("message")));
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,48 @@
+package dev.trimtab.app.rest.data;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.http.Media;
+import dev.trimtab.app.rest.http.Query;
+import dev.trimtab.app.rest.node.Configurations;
+import dev.trimtab.app.rest.node.ModelRequest;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.pick.PickList;
+import dev.trimtab.core.pick.PickService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.TargetId;
+import io.javalin.http.Context;
+
+/** Values that a leaf may get: {@code /api/v1/targets/{target}/pick-list?path=&prefix=&limit=}. */
+public final class PickResource {
+    private static final int LIMIT_DEFAULT = 100;
+
+    private final Configurations configurations;
+    private final PickService picks;
+
+    public PickResource(Configurations configurations, PickService picks) {
+        this.configurations = configurations;
+        this.picks = picks;
+    }
+
+    public void get(Context ctx, Principal principal) {
+        Query query = Query.of(ctx, Configurations.OF_ALL, "path", "prefix", "limit");
+        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        String prefix = query.text("prefix");
+        int limit = (int) query.number("limit", 1, PickService.LIMIT_MAX, LIMIT_DEFAULT);
+        VisibleTarget visible =
+                configurations.find(query, principal, target).orElseThrow(() -> Targets.notFound(target));
+        PickList list = picks.pick(visible, query.path("path"), prefix == null ? "" : prefix, limit);
+        ObjectNode body = Json.object();
+        ArrayNode values = body.putArray("values");
+        list.values().forEach(value -> {
+            ObjectNode entry = values.addObject().put("value", value.value());
+            if (!value.text().isEmpty()) {
+                entry.put("text", value.text());
+            }
+        });
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.put("more", list.more())));
+    }
+}

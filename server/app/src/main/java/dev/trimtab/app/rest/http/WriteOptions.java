@@ -1,0 +1,85 @@
+package dev.trimtab.app.rest.http;
+
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How a change is to be made, as its headers and its query say.
+ *
+ * @param patience how long to wait for the backends; empty for not at all
+ * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
+ * @param abandoned whether the client has left, so that nobody waits for the answer
+ */
+public record WriteOptions(
+        String comment,
+        String idempotencyKey,
+        boolean dryRun,
+        Optional<Duration> patience,
+        boolean undoIfRefused,
+        BooleanSupplier abandoned) {
+    public static final Set<String> PARAMETERS = Set.of("dry-run", "comment", "undo-if-refused");
+
+    /** The parameters of every change, and those of one kind of change. */
+    public static Set<String> parametersAnd(String... others) {
+        return Stream.concat(PARAMETERS.stream(), Stream.of(others)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public static WriteOptions of(Context ctx, RestSettings settings) {
+        return of(ctx, Query.of(ctx, PARAMETERS), settings);
+    }
+
+    /**
+     * Reads a request's options.
+     *
+     * @param query may have parameters of its own besides
+     */
+    public static WriteOptions of(Context ctx, Query query, RestSettings settings) {
+        String comment = query.text("comment");
+        boolean undoes = query.truth("undo-if-refused", false);
+        Optional<Duration> patience = wait(header(ctx, "Prefer"), settings);
+        return new WriteOptions(
+                comment == null ? header(ctx, "Trimtab-Comment") : comment,
+                header(ctx, "Idempotency-Key"),
+                query.truth("dry-run", false),
+                undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
+                undoes,
+                ClientPresence.of(ctx)::hasEnded);
+    }
+
+    private static String header(Context ctx, String name) {
+        String value = ctx.header(name);
+        return value == null ? "" : value;
+    }
+
+    /** RFC 7240: a preference that is not understood is left alone. */
+    private static Optional<Duration> wait(String prefer, RestSettings settings) {
+        for (String preference : prefer.split("[,;]", -1)) {
+            String[] parts = preference.strip().split("=", 2);
+            if (parts[0].strip().equalsIgnoreCase("wait")) {
+                String seconds = parts.length == 2 ? parts[1].replace("\"", "").strip() : "";
+                Duration wait = seconds.matches("\\d{1,9}")
+                        ? Duration.ofSeconds(Long.parseLong(seconds))
+                        : settings.waitDefault();
+                return Optional.of(wait.compareTo(settings.waitMax()) > 0 ? settings.waitMax() : wait);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public WriteOptions forDryRun() {
+        return new WriteOptions(comment, idempotencyKey, true, patience, undoIfRefused, abandoned);
+    }
+
+    public WriteOptions waiting(Duration duration) {
+        return new WriteOptions(comment, idempotencyKey, dryRun, Optional.of(duration), undoIfRefused, abandoned);
+    }
+
+    public WriteOptions commented(String text) {
+        return new WriteOptions(text, idempotencyKey, dryRun, patience, undoIfRefused, abandoned);
+    }
+}

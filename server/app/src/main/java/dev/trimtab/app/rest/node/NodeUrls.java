@@ -1,0 +1,121 @@
+package dev.trimtab.app.rest.node;
+
+import dev.trimtab.app.rest.http.Query;
+import dev.trimtab.app.rest.http.Urls;
+import dev.trimtab.core.catalog.TargetOperations;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import io.javalin.http.Context;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The kinds of URLs that nodes of targets have. What can be done to a node is the same with each. */
+public enum NodeUrls {
+    /** {@code /{model}/{version}/{target}/...}, with a segment for each name and each key. */
+    OF_MODEL {
+        private static final int SEGMENTS_BEFORE_PATH = 3;
+
+        @Override
+        TargetId target(Context ctx) {
+            return ModelRequest.target(Urls.segments(ctx.req().getRequestURI()).get(2));
+        }
+
+        @Override
+        ResourcePath place(Context ctx, LoadedModel model) {
+            List<String> segments = Urls.segments(ctx.req().getRequestURI());
+            requireModel(model.id(), segments);
+            return ResourcePath.of(model, segments.subList(SEGMENTS_BEFORE_PATH, segments.size()));
+        }
+
+        private static void requireModel(ModelId model, List<String> segments) {
+            if (!model.name().equals(segments.get(0)) || !model.pathVersion().equals(segments.get(1))) {
+                throw new Failure.NotFound("target " + segments.get(2) + " has model " + model
+                                + ": its URLs begin with /" + model.name() + "/" + model.pathVersion())
+                        .asException();
+            }
+        }
+
+        @Override
+        public String url(TargetSnapshot target, Path path) {
+            ModelId model = target.model().id();
+            String root = "/" + model.name() + "/" + model.pathVersion() + "/" + target.target();
+            return Urls.of(root, target.model().root(), path);
+        }
+    },
+
+    /** {@code /api/v1/targets/{target}/data?path=}, for clients that know no model. */
+    OF_DATA {
+        @Override
+        TargetId target(Context ctx) {
+            return ModelRequest.target(ctx.pathParam("target"));
+        }
+
+        @Override
+        ResourcePath place(Context ctx, LoadedModel model) {
+            String path = ctx.queryParam("path");
+            return ResourcePath.of(model, path == null ? Path.ROOT : Query.path("path", path));
+        }
+
+        @Override
+        public String url(TargetSnapshot target, Path path) {
+            return "/api/v1/targets/" + target.target() + "/data?path=" + Urls.encode(path.toString());
+        }
+
+        @Override
+        Set<String> parameters() {
+            return Set.of("path");
+        }
+    },
+
+    /** {@code /api/v1/targets/{target}}, for the entry that the target has in the configuration of {@code system}. */
+    OF_TARGETS {
+        @Override
+        TargetId target(Context ctx) {
+            return TargetId.SYSTEM;
+        }
+
+        @Override
+        ResourcePath place(Context ctx, LoadedModel model) {
+            String name = ctx.pathParamMap().get("target");
+            return ResourcePath.of(
+                    model, name == null ? TargetOperations.list() : TargetOperations.path(ModelRequest.target(name)));
+        }
+
+        @Override
+        public String url(TargetSnapshot system, Path entry) {
+            return "/api/v1/targets/" + entry.elements().getLast().keys().get("name");
+        }
+    };
+
+    /** Query parameters that are part of the address. */
+    Set<String> parameters() {
+        return Set.of();
+    }
+
+    /** The request's query, which may have those parameters and the {@code known} ones. */
+    @SafeVarargs
+    public final Query query(Context ctx, Set<String>... known) {
+        Set<String> all = new HashSet<>(parameters());
+        for (Set<String> some : known) {
+            all.addAll(some);
+        }
+        return Query.of(ctx, all);
+    }
+
+    /** The target that the request names; whether it exists is not looked at. */
+    abstract TargetId target(Context ctx);
+
+    /**
+     * The place that the request names.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}, {@code UnknownNode} or {@code Malformed}
+     */
+    abstract ResourcePath place(Context ctx, LoadedModel model);
+
+    public abstract String url(TargetSnapshot target, Path path);
+}

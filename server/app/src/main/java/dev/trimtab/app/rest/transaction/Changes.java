@@ -1,0 +1,173 @@
+package dev.trimtab.app.rest.transaction;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.http.Media;
+import dev.trimtab.app.rest.http.ProblemException;
+import dev.trimtab.app.rest.http.Problems;
+import dev.trimtab.app.rest.http.RestServices;
+import dev.trimtab.app.rest.http.WriteOptions;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Hands a decoded change to the transaction service, waits for backends where that was asked for, and answers. */
+public final class Changes {
+    private final RestServices services;
+    private final TransactionJson json;
+
+    public Changes(RestServices services, TransactionJson json) {
+        this.services = services;
+        this.json = json;
+    }
+
+    /** A change, decoded. */
+    public record Request(
+            Principal principal, List<Operation> operations, Map<TargetId, Revision> expected, WriteOptions options) {
+        public Request dryRun() {
+            return new Request(principal, operations, expected, options.forDryRun());
+        }
+
+        Command command() {
+            return new Command(
+                    principal, operations, options.comment(), options.idempotencyKey(), expected, options.dryRun());
+        }
+    }
+
+    /** The commit's result; the answer's status is set to 200 and may be replaced before {@link #answer}. */
+    public CommitResult commit(Request request) {
+        CommitResult result = services.transactions()
+                .commit(request.command(), request.options().abandoned());
+        return undoneIfRefused(request.principal(), result, request.options());
+    }
+
+    /**
+     * Undoes a transaction everywhere if a backend refuses it while the request waits, where the options ask for that.
+     *
+     * @return {@code result}, which stands
+     */
+    CommitResult undoneIfRefused(Principal principal, CommitResult result, WriteOptions options) {
+        if (options.undoIfRefused() && result.index() > 0) {
+            for (TargetResult answer : await(result, options.patience().orElseThrow())) {
+                if (answer.wasRefused()) {
+                    throw services.transactions().undo(principal, answer).asException();
+                }
+            }
+        }
+        return result;
+    }
+
+    /** Whether the request's idempotency key has led to a transaction already. */
+    public boolean isKeyUsed(Principal principal, WriteOptions options) {
+        String key = options.idempotencyKey();
+        return !key.isEmpty() && services.transactions().earlier(principal, key).isPresent();
+    }
+
+    /** Refuses more operations than one change may have. */
+    void checkCount(int operations) {
+        services.transactions().checkCount(operations);
+    }
+
+    /** Refuses operations that are wrong by themselves; commits nothing. */
+    void examine(Request request) {
+        services.transactions().examine(request.command());
+    }
+
+    /** Undoes a transaction, as {@link #commit} does. */
+    CommitResult rollBack(Principal principal, long index, WriteOptions options) {
+        var request =
+                new RollbackCommand(principal, index, options.comment(), options.idempotencyKey(), options.dryRun());
+        CommitResult result = services.transactions().rollBack(request, options.abandoned());
+        return undoneIfRefused(principal, result, options);
+    }
+
+    /** {@link #answer} to a request for a transaction, which is what it creates. */
+    public void answerWithTransaction(Context ctx, CommitResult result, WriteOptions options) {
+        boolean isNew = result.index() > 0;
+        if (isNew) {
+            ctx.header("Location", TransactionResource.url(result.index()));
+        }
+        answer(ctx, result, options, isNew ? 201 : 200);
+    }
+
+    /**
+     * Answers with what a change led to, once its backends have answered where the request waits for them.
+     *
+     * @param status what a change that came through is answered with
+     */
+    public void answer(Context ctx, CommitResult result, WriteOptions options, int status) {
+        Optional<List<TargetResult>> results =
+                options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait));
+        ArrayNode targets = targets(result, options, results);
+        if (result.index() > 0) {
+            ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
+        }
+        results.ifPresent(all -> failIfRefused(result.index(), all, targets));
+        List<String> statuses = targets.findValuesAsText("status");
+        boolean pending = statuses.contains("pending") || statuses.contains("unreachable");
+        if (pending) {
+            ctx.header("Location", TransactionResource.url(result.index()));
+        }
+        ctx.status(pending ? 202 : status).contentType(Media.JSON.type()).result(Json.bytes(body(result, targets)));
+    }
+
+    private List<TargetResult> await(Context ctx, CommitResult result, Duration wait) {
+        ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
+        return await(result, wait);
+    }
+
+    private List<TargetResult> await(CommitResult result, Duration wait) {
+        try {
+            return services.backends().await(result.index(), result.revisions(), wait);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return List.of(); // the server stops: the change is committed, its backends are heard of later
+        }
+    }
+
+    private ArrayNode targets(CommitResult result, WriteOptions options, Optional<List<TargetResult>> results) {
+        ArrayNode targets = Json.array();
+        new TreeMap<>(result.targets()).forEach((target, change) -> {
+            ObjectNode entry = targets.addObject().put("target", target.value());
+            entry.put("revision", change.revision().value());
+            results.ifPresent(all -> json.status(target, all, entry));
+            if (options.dryRun()) {
+                TransactionJson.change(change, entry);
+            }
+        });
+        return targets;
+    }
+
+    private static void failIfRefused(long index, List<TargetResult> results, ArrayNode targets) {
+        for (TargetResult result : results) {
+            if (result.wasRefused()) {
+                Failure refused = new Failure.Refused(result.target(), index, result.message(), 0);
+                throw new ProblemException(Problems.of(refused).with("targets", targets));
+            }
+        }
+    }
+
+    private static ObjectNode body(CommitResult result, ArrayNode targets) {
+        ObjectNode body = Json.object();
+        if (result.index() > 0) {
+            body.put("transaction", result.index());
+        }
+        body.put("changed", !result.targets().isEmpty())
+                .put("time", result.time().toString());
+        body.set("targets", targets);
+        return body;
+    }
+}

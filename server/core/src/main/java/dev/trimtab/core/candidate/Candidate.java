@@ -1,0 +1,127 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.model.TargetId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
+
+/**
+ * What one command would make of the targets it names, not yet committed.
+ *
+ * @param id of its proposal
+ * @param reads what it depends on and does not change: {@code system}, which says what targets there are and of which models, and
+ *     targets that are already as the command wants them
+ */
+public record Candidate(
+        UUID id, PendingCommand pending, Map<TargetId, Part> parts, Map<TargetId, Base> reads, ModelChanges models) {
+
+    /**
+     * One target's share.
+     *
+     * @param ground what it builds on
+     * @param indexes what validation knows about the tree that it leads to
+     * @param edits what it changes; empty when nothing
+     * @param migrated whether the tree has another model than the target's present one
+     * @param octets what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
+     */
+    public record Part(
+            WorkingTree.Ground ground,
+            DataTreeModification modification,
+            DataTreeCandidateTip tip,
+            ConstraintIndexes indexes,
+            List<Edit> edits,
+            Optional<Migrated> migrated,
+            long octets) {
+        public WorkingTree tree() {
+            return ground.tree();
+        }
+
+        Base base() {
+            return ground.base();
+        }
+
+        TargetChange change() {
+            return new TargetChange(
+                    tree().served().model().id(), base().revision().next(), edits, migrated);
+        }
+
+        boolean isIdle() {
+            return edits.isEmpty() && migrated.isEmpty();
+        }
+    }
+
+    public boolean isOfSystem() {
+        return parts.containsKey(TargetId.SYSTEM);
+    }
+
+    /** Whether there is something to commit. */
+    public boolean changesAnything() {
+        return !parts.isEmpty() || !pending.command().records().isEmpty();
+    }
+
+    /** What its trees take of the heap, about, beside those that they build on. */
+    public long octets() {
+        return parts.values().stream().mapToLong(Part::octets).sum();
+    }
+
+    /** Without the parts that change nothing, which it only depends on. */
+    public Candidate withoutIdle() {
+        Map<TargetId, Part> busy = new LinkedHashMap<>();
+        Map<TargetId, Base> others = new HashMap<>(reads);
+        parts.forEach((target, part) -> {
+            others.remove(target);
+            if (part.isIdle()) {
+                others.put(target, part.base());
+            } else {
+                busy.put(target, part);
+            }
+        });
+        return new Candidate(id, pending, busy, others, models);
+    }
+
+    public Map<TargetId, TargetChange> changes() {
+        Map<TargetId, TargetChange> changes = new LinkedHashMap<>();
+        parts.forEach((target, part) -> changes.put(target, part.change()));
+        return changes;
+    }
+
+    /** Puts its trees on top, so that the next candidates build on them. */
+    public void stack() {
+        parts.values().forEach(part -> part.tree().stack(id, part));
+    }
+
+    /** Whether it was built on what one of {@code proposals} would have made. */
+    public boolean buildsOnOneOf(Collection<UUID> proposals) {
+        return Stream.concat(parts.values().stream().map(Part::base), reads.values().stream())
+                .anyMatch(base -> proposals.contains(base.madeBy()));
+    }
+
+    /** The same, where the targets have changed since it was built, but none of its own. */
+    public Candidate withSystem(Base present) {
+        if (isOfSystem()) {
+            return this;
+        }
+        Map<TargetId, Base> others = new HashMap<>(reads);
+        others.put(TargetId.SYSTEM, present);
+        return new Candidate(id, pending, parts, others, models);
+    }
+
+    public Proposal proposal(byte[] payload) {
+        Map<TargetId, Base> bases = new HashMap<>();
+        parts.forEach((target, part) -> bases.put(target, part.base()));
+        return new Proposal(id, bases, reads, payload, pending.command().records());
+    }
+}

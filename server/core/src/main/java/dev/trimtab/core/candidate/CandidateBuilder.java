@@ -1,0 +1,293 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.catalog.DenyCheck;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.plugin.Plugin;
+import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.KeptSecrets;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.tree.TreeFootprint;
+import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
+import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
+
+/**
+ * Builds and validates one command's candidate on top of the ones before it.
+ *
+ * <p>The target {@code system} comes first, so that one transaction can add a target and configure it; a target that it removes
+ * loses its configuration in the same transaction.
+ */
+public final class CandidateBuilder {
+    private final WorkingTrees trees;
+    private final Plugins plugins;
+    private final PendingCommand pending;
+    private final Base systemBase;
+    private final List<Violation> violations = new ArrayList<>();
+    private final Mistakes mistakes;
+    private final Map<TargetId, List<Step>> steps = new HashMap<>();
+    private final ModelChanges models;
+    private final CatalogChanges targets;
+    private final Map<TargetId, Candidate.Part> parts = new LinkedHashMap<>();
+
+    public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
+        this(catalogs, trees, pending, new Mistakes(pending.command()));
+    }
+
+    /** @param mistakes get what is wrong; where they are tolerated, the candidate has what could be made all the same */
+    public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending, Mistakes mistakes) {
+        this.trees = trees;
+        this.plugins = catalogs.plugins();
+        this.pending = pending;
+        this.mistakes = mistakes;
+        this.systemBase = trees.require(TargetId.SYSTEM).ground().base();
+        this.models = catalogs.changes(pending.answers(), violations);
+        this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
+    }
+
+    /**
+     * Builds the candidate.
+     *
+     * @throws MistakesException with everything that is wrong, of every target; with that of {@code system} alone if there is any
+     * @throws UnansweredException when it depends on what takes time to find out
+     */
+    public Candidate build() {
+        Map<TargetId, List<Operation>> byTarget = new LinkedHashMap<>();
+        for (Operation operation : pending.command().operations()) {
+            byTarget.computeIfAbsent(operation.target(), _ -> new ArrayList<>()).add(operation);
+        }
+        List<Operation> system = byTarget.remove(TargetId.SYSTEM);
+        if (system != null) {
+            attempt(TargetId.SYSTEM, () -> {
+                part(TargetId.SYSTEM, trees.require(TargetId.SYSTEM), system);
+                followCatalog(byTarget);
+            });
+            mistakes.failIfAny(); // what the other targets are depends on it
+            targets.migrating().forEach(target -> byTarget.putIfAbsent(target, List.of()));
+        }
+        byTarget.forEach((target, operations) -> attempt(target, () -> part(target, operations)));
+        pending.command()
+                .expected()
+                .forEach((target, revision) -> attempt(target, () -> checkRevision(target, revision)));
+        pending.answers().requireAll();
+        mistakes.failIfAny();
+        return new Candidate(trees.nextProposal(), pending, parts, Map.of(TargetId.SYSTEM, systemBase), models);
+    }
+
+    /** Notes what is wrong with a target, so that the others are looked at too. */
+    private void attempt(TargetId target, Runnable work) {
+        try {
+            work.run();
+        } catch (MistakesException _) {
+            // They are noted.
+        } catch (FailureException e) {
+            mistakes.add(target, steps.getOrDefault(target, List.of()), e.failure());
+        }
+        violations.clear();
+    }
+
+    private WorkingTree tree(TargetId target) {
+        return targets.fresh(target).orElseGet(() -> trees.require(target));
+    }
+
+    /** The trees of targets that the candidate adds or gives another model, also those that it does not configure. */
+    Collection<WorkingTree> fresh() {
+        return targets.fresh();
+    }
+
+    /** The trees of targets that the candidate removes. */
+    Collection<WorkingTree> removed() {
+        return targets.removed();
+    }
+
+    private void part(TargetId target, List<Operation> operations) {
+        if (targets.fresh(target).isEmpty() && trees.find(target).isEmpty()) {
+            FailureException missing = Targets.notFound(target);
+            operations.forEach(operation -> mistakes.add(operation, missing.failure()));
+        } else {
+            part(target, tree(target), operations);
+        }
+    }
+
+    private void checkRevision(TargetId target, Revision expected) {
+        Revision actual = tree(target).ground().base().revision();
+        if (!actual.equals(expected)) {
+            throw new Failure.Conflict(target, expected, actual).asException();
+        }
+    }
+
+    private void part(TargetId target, WorkingTree tree, List<Operation> operations) {
+        LoadedModel model = tree.served().model();
+        Optional<Plugin> plugin = plugins.find(model.id());
+        plugin.ifPresent(Plugin::requireAvailable);
+        List<Step> own = steps(tree, operations);
+        mistakes.failIfAny(target);
+        steps.put(target, own);
+        Candidate.Part part = finish(tree, draft -> change(target, model, own, draft), payload(target, own));
+        plugin.ifPresent(one -> ask(one, part));
+        parts.put(target, part);
+    }
+
+    private void change(TargetId target, LoadedModel model, List<Step> steps, TreeDraft draft) {
+        targets.migrating(target).ifPresent(begun -> TreeEdits.put(draft, model, Instance.root(model), begun.root()));
+        steps.forEach(step -> mistakes.attempt(step.operation(), () -> execute(step, model, draft)));
+        mistakes.failIfAny(target);
+    }
+
+    /** What a migration makes counts as written by the command: nothing of it disappears without being named. */
+    private Payload payload(TargetId target, List<Step> steps) {
+        Payload payload = Payload.of(steps);
+        targets.migrating(target).ifPresent(begun -> payload.add(YangInstanceIdentifier.of(), begun.root()));
+        return payload;
+    }
+
+    private void ask(Plugin plugin, Candidate.Part part) {
+        var question = PluginValidation.of(plugin, pending.command().principal(), part);
+        if (!question.changed().isEmpty()) {
+            pending.answers().find(question).ifPresent(violations::addAll);
+            failIfInvalid(part.tree().target());
+        }
+    }
+
+    private List<Step> steps(WorkingTree tree, List<Operation> operations) {
+        LoadedModel model = tree.served().model();
+        PendingCommand.DecodedSteps decoded = pending.decoded().get(tree.target());
+        if (decoded != null && decoded.model() == model) {
+            return decoded.steps();
+        }
+        NormalizedNode root =
+                tree.ground().modify().readNode(YangInstanceIdentifier.of()).orElse(null);
+        return Step.decode(model, root, operations, mistakes);
+    }
+
+    private void execute(Step step, LoadedModel model, TreeDraft draft) {
+        switch (step) {
+            case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
+            case Step.Check check -> check.requireHolds(model, draft);
+            case Step.Write write -> {
+                KeptSecrets kept = KeptSecrets.of(draft, write.at(), write.node());
+                if (!kept.violations().isEmpty()) {
+                    throw new Failure.Invalid(write.operation().target(), kept.violations()).asException();
+                }
+                write(write, model, draft);
+                kept.restore();
+                TreeEdits.annotate(draft, model, write.annotations());
+            }
+        }
+    }
+
+    private static void write(Step.Write step, LoadedModel model, TreeDraft draft) {
+        switch (step.operation()) {
+            case Operation.Replace _ -> TreeEdits.put(draft, model, step.at(), step.node());
+            case Operation.Update _ -> TreeEdits.merge(draft, model, step.at(), step.node());
+            case Operation.Create create -> {
+                if (draft.read(step.at().id()).isPresent()) {
+                    throw new Failure.FailedPrecondition(create.path() + " exists already").asException();
+                }
+                TreeEdits.put(draft, model, step.at(), step.node());
+            }
+            case Operation.Delete _, Operation.Require _ ->
+                throw new IllegalStateException(step.operation() + " writes nothing");
+        }
+    }
+
+    private Candidate.Part finish(WorkingTree tree, Consumer<TreeDraft> changes, Payload payload) {
+        WorkingTree.Ground ground = tree.ground();
+        try {
+            ValidatedChange settled = ValidatedChange.of(ground, changes, payload);
+            violations.addAll(settled.violations());
+            failIfInvalid(tree.target());
+            return part(
+                    ground,
+                    settled.modification(),
+                    settled.tip(),
+                    settled.verdict().indexes());
+        } catch (DataValidationFailedException | IllegalArgumentException e) {
+            // The tree's own checks are the last line of defence; ours have passed or could not run.
+            throw new Failure.Invalid(
+                            tree.target(),
+                            List.of(new Violation(Path.ROOT, "structure", null, String.valueOf(e.getMessage()), null)))
+                    .asException();
+        }
+    }
+
+    private Candidate.Part part(
+            WorkingTree.Ground ground,
+            DataTreeModification modification,
+            DataTreeCandidateTip tip,
+            ConstraintIndexes indexes) {
+        WorkingTree tree = ground.tree();
+        return new Candidate.Part(
+                ground,
+                modification,
+                tip,
+                indexes,
+                TreeEdits.edits(tree.served().model(), tip),
+                targets.migrating(tree.target()).map(CatalogChanges.Migrating::migrated),
+                pending.command().dryRun() ? 0 : TreeFootprint.octets(tip));
+    }
+
+    private void failIfInvalid(TargetId target) {
+        if (!violations.isEmpty()) {
+            mistakes.add(target, steps.getOrDefault(target, List.of()), new Failure.Invalid(target, violations));
+            violations.clear();
+            mistakes.failIfAny(target);
+        }
+    }
+
+    /** Makes the set of targets what {@code /system/targets} says now. */
+    private void followCatalog(Map<TargetId, List<Operation>> byTarget) {
+        Candidate.Part system = parts.get(TargetId.SYSTEM);
+        if (system == null || system.edits().isEmpty()) {
+            return;
+        }
+        NormalizedNode after = system.tip().getRootNode().dataAfter();
+        if (!mistakes.has(TargetId.SYSTEM)) { // an entry that breaks rules may lack what makes a model
+            models.follow(system.edits(), after);
+            failIfInvalid(TargetId.SYSTEM);
+            NormalizedNode before = system.tip().getRootNode().dataBefore();
+            violations.addAll(new DenyCheck(system.tree().served(), models::all, after).of(system.edits(), before));
+            failIfInvalid(TargetId.SYSTEM);
+        }
+        targets.follow(system.edits(), after, byTarget);
+        targets.removed().forEach(this::clear);
+        failIfInvalid(TargetId.SYSTEM);
+        pending.answers().requireAll(); // the rest of the candidate builds on what a migration makes
+    }
+
+    /** What a target that goes leaves behind is no configuration, and breaks no rule. */
+    private void clear(WorkingTree tree) {
+        WorkingTree.Ground ground = tree.ground();
+        var draft = new TreeDraft(ground.modify());
+        TreeEdits.delete(draft, Instance.root(tree.served().model()));
+        DataTreeModification modification = draft.finish();
+        try {
+            DataTreeCandidateTip tip = ground.prepare(modification);
+            parts.put(tree.target(), part(ground, modification, tip, ConstraintIndexes.UNKNOWN));
+        } catch (DataValidationFailedException e) {
+            throw new IllegalStateException("target " + tree.target() + " cannot be emptied", e);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Gathers what is wrong with a command, so that all of it is told at once, or in the end. Not thread-safe. */
+public final class Mistakes {
+    private static final int NO_OPERATION = 0;
+    private static final Comparator<Mistake> BY_OPERATION = Comparator.comparingInt(
+            mistake -> mistake.operation() == NO_OPERATION ? Integer.MAX_VALUE : mistake.operation());
+
+    private final Command command;
+    private final boolean tolerant;
+    /** Filled when the first mistake is found: most commands have none. */
+    private final IdentityHashMap<Operation, Integer> numbers = new IdentityHashMap<>();
+
+    private final List<Mistake> refused = new ArrayList<>();
+    private final List<Mistake> broken = new ArrayList<>();
+
+    public Mistakes(Command command) {
+        this(command, false);
+    }
+
+    private Mistakes(Command command, boolean tolerant) {
+        this.command = command;
+        this.tolerant = tolerant;
+    }
+
+    /** Gathers them and never fails: what can be done of the command is done. */
+    public static Mistakes tolerated(Command command) {
+        return new Mistakes(command, true);
+    }
+
+    public void add(Operation operation, Failure failure) {
+        refused.add(new Mistake(number(operation), operation.target(), failure));
+    }
+
+    /** Adds what goes wrong when something is done for an operation. */
+    void attempt(Operation operation, Runnable work) {
+        try {
+            work.run();
+        } catch (FailureException e) {
+            add(operation, e.failure());
+        }
+    }
+
+    private int number(Operation operation) {
+        if (numbers.isEmpty()) {
+            command.operations().forEach(one -> numbers.put(one, numbers.size() + 1));
+        }
+        return numbers.getOrDefault(operation, NO_OPERATION);
+    }
+
+    /** Adds what became of a target when all its operations were carried out. */
+    public void add(TargetId target, List<Step> steps, Failure failure) {
+        if (!(failure instanceof Failure.Invalid(TargetId _, List<Violation> violations))) {
+            broken.add(new Mistake(NO_OPERATION, target, failure));
+            return;
+        }
+        var blame = new Blame();
+        steps.forEach(step -> blame.add(step.path(), number(step.operation())));
+        Map<Integer, List<Violation>> byOperation = new TreeMap<>();
+        for (Violation violation : violations) {
+            byOperation
+                    .computeIfAbsent(blame.operation(violation.path()), _ -> new ArrayList<>())
+                    .add(violation);
+        }
+        byOperation.forEach(
+                (operation, its) -> broken.add(new Mistake(operation, target, new Failure.Invalid(target, its))));
+    }
+
+    /** Operations that cannot be made, each by itself. */
+    List<Mistake> refused() {
+        return sorted(refused.stream());
+    }
+
+    /** What is wrong with what the operations lead to. */
+    List<Mistake> broken() {
+        return sorted(broken.stream());
+    }
+
+    private Stream<Mistake> all() {
+        return Stream.concat(refused.stream(), broken.stream());
+    }
+
+    private static List<Mistake> sorted(Stream<Mistake> mistakes) {
+        return mistakes.sorted(BY_OPERATION).toList();
+    }
+
+    boolean has(TargetId target) {
+        return all().anyMatch(mistake -> mistake.target().equals(target));
+    }
+
+    /**
+     * Refuses a target that has mistakes.
+     *
+     * @throws MistakesException if there are any of this target
+     */
+    public void failIfAny(TargetId target) {
+        if (has(target)) {
+            failIfAny();
+        }
+    }
+
+    /**
+     * Refuses a command that has mistakes.
+     *
+     * @throws MistakesException if there are any
+     */
+    public void failIfAny() {
+        if (!tolerant && all().findAny().isPresent()) {
+            throw new MistakesException(first(), sorted(all()));
+        }
+    }
+
+    /** Of the first target that has any: what is more than a broken rule, or else all violations. */
+    private Failure first() {
+        List<Mistake> found = all().toList();
+        TargetId target = found.getFirst().target();
+        List<Violation> violations = new ArrayList<>();
+        for (Mistake mistake : found) {
+            if (!mistake.target().equals(target)) {
+                continue;
+            }
+            if (!(mistake.failure() instanceof Failure.Invalid invalid)) {
+                return mistake.failure();
+            }
+            violations.addAll(invalid.violations());
+        }
+        return new Failure.Invalid(target, violations);
+    }
+}

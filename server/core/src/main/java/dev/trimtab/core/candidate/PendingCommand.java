@@ -1,0 +1,56 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A command that waits for the committer.
+ *
+ * @param key the command's idempotency key with what it stands for
+ * @param decoded its steps by target, with the model they were decoded by; a target that did not exist yet is left out
+ * @param answers to the questions that its candidate asked before
+ * @param abandoned whether nobody waits for the result any more
+ * @param result fails with {@link UnansweredException} when the candidate has further questions, and with {@link dev.trimtab.core.commit.OvertakenException}
+ *     when it has to be built again
+ */
+public record PendingCommand(
+        Command command,
+        IdempotencyKey key,
+        Map<TargetId, DecodedSteps> decoded,
+        Answers answers,
+        BooleanSupplier abandoned,
+        CompletableFuture<CommitResult> result) {
+    /** The answer to a command that was not proposed in time. */
+    public static final Failure GIVEN_UP = new Failure.Unavailable("the store", Duration.ofSeconds(1));
+
+    /** Steps of one target in the order of the operations. */
+    public record DecodedSteps(LoadedModel model, List<Step> steps) {}
+
+    /** Answers the command if nobody waits for it any more; it must not be proposed then. */
+    public boolean isGivenUp() {
+        return abandoned.getAsBoolean() && giveUp();
+    }
+
+    /** Answers the command, which has not been proposed, that it will not be; false if it is answered already. */
+    public boolean giveUp() {
+        return result.completeExceptionally(GIVEN_UP.asException());
+    }
+
+    /** Whether both are the same request, sent twice. */
+    public boolean repeats(PendingCommand other) {
+        return !key.isNone()
+                && key.text().equals(other.key.text())
+                && command.principal()
+                        .subject()
+                        .equals(other.command.principal().subject());
+    }
+}

@@ -1,0 +1,201 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.TargetId;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeTip;
+import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
+
+/**
+ * One target's tree in the hands of the committer: the committed state, and candidates stacked on it that wait for their commit.
+ *
+ * <p>One thread may commit while another one stacks; any thread may ask for the {@link #ground} and build on it.
+ *
+ * <p>The library's tree keeps a version for each node that ever changed, which takes more memory than the node. So the configuration moves
+ * to a new one now and then. A candidate is committed to the one that it was built on.
+ */
+public final class WorkingTree {
+    /** How many changes one tree of the library takes. */
+    public static final int CHANGES_MAX = 256;
+
+    private final TargetId target;
+    private final ServedModel served;
+    private volatile Ground committed;
+    private volatile Ground top;
+
+    /** An empty tree. */
+    public WorkingTree(TargetId target, ServedModel served, Base base) {
+        this.target = target;
+        this.served = served;
+        this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN);
+        this.top = committed;
+    }
+
+    /** The committed state of {@code other}, for who builds on it without committing. */
+    private WorkingTree(WorkingTree other) {
+        this.target = other.target;
+        this.served = other.served;
+        this.committed = other.committed;
+        this.top = committed;
+    }
+
+    /** What a candidate is built on: the tree with everything that was stacked when it was asked for. Immutable. */
+    public final class Ground {
+        private final DataTree data;
+        private final Base base;
+        private final DataTreeTip tip;
+        private final DataTreeSnapshot snapshot;
+        private final @Nullable NormalizedNode root;
+        private volatile ConstraintIndexes indexes;
+
+        private Ground(
+                DataTree data,
+                Base base,
+                DataTreeTip tip,
+                DataTreeSnapshot snapshot,
+                @Nullable NormalizedNode root,
+                ConstraintIndexes indexes) {
+            this.data = data;
+            this.base = base;
+            this.tip = tip;
+            this.snapshot = snapshot;
+            this.root = root;
+            this.indexes = indexes;
+        }
+
+        public Base base() {
+            return base;
+        }
+
+        public WorkingTree tree() {
+            return WorkingTree.this;
+        }
+
+        public DataTreeModification modify() {
+            return snapshot.newModification();
+        }
+
+        /** Whether both are the same tree, and not only the same revision: one that was replayed from the log is another tree. */
+        @SuppressWarnings("ReferenceEquality") // an equal root of another tree is another one to the library
+        public boolean isSameAs(Ground other) {
+            return base.equals(other.base) && root == other.root;
+        }
+
+        /** What validation knows about the tree. After a start that is found out when it is first asked for, and then kept. */
+        ConstraintIndexes indexes() {
+            if (!indexes.isKnown() && root != null) {
+                indexes = served.validator().indexes(indexes, root);
+            }
+            return indexes;
+        }
+
+        /** The candidate a finished modification leads to; nothing is kept. */
+        public DataTreeCandidateTip prepare(DataTreeModification modification) throws DataValidationFailedException {
+            tip.validate(modification);
+            return tip.prepare(modification);
+        }
+    }
+
+    public TargetId target() {
+        return target;
+    }
+
+    public ServedModel served() {
+        return served;
+    }
+
+    public Ground ground() {
+        return top;
+    }
+
+    /** The committed state, whatever is stacked on it. */
+    public Ground committed() {
+        return committed;
+    }
+
+    /** What validation knows about the tree that a candidate leads to which was built on the committed state and is valid. */
+    public ConstraintIndexes follow(DataTreeCandidateTip candidate) {
+        return served.validator().follow(committed.indexes, candidate);
+    }
+
+    /** Puts the candidate of {@code proposal} on top; the next modification builds on it. */
+    synchronized void stack(UUID proposal, Candidate.Part part) {
+        Base next = next(top.base, proposal);
+        NormalizedNode root = part.tip().getRootNode().dataAfter();
+        top = root != null && beginsNewTree(next)
+                ? ground(served.model().newTree(root), next, part.indexes())
+                : new Ground(part.ground().data, next, part.tip(), part.modification(), root, part.indexes());
+    }
+
+    private static boolean beginsNewTree(Base base) {
+        return base.revision().value() % CHANGES_MAX == 0;
+    }
+
+    /** The tree as it is now. Its own tip would move on with the next commit; that of an idle change stays. */
+    private Ground ground(DataTree tree, Base base, ConstraintIndexes indexes) {
+        DataTreeSnapshot snapshot = tree.takeSnapshot();
+        DataTreeModification idle = snapshot.newModification();
+        idle.ready();
+        try {
+            NormalizedNode root = snapshot.readNode(YangInstanceIdentifier.of()).orElse(null);
+            return new Ground(tree, base, tree.prepare(idle), snapshot, root, indexes);
+        } catch (DataValidationFailedException e) {
+            throw new IllegalStateException("a change of nothing does not fit target " + target, e);
+        }
+    }
+
+    /** The committed state alone, which later commits do not change. */
+    WorkingTree frozen() {
+        return new WorkingTree(this);
+    }
+
+    /** Forgets what is stacked. */
+    synchronized void unstack() {
+        top = committed;
+    }
+
+    /** Commits a candidate that was built on the committed state; what is stacked above it stays. */
+    public synchronized TargetSnapshot commit(
+            UUID proposal,
+            Ground builtOn,
+            DataTreeCandidateTip candidate,
+            ConstraintIndexes after,
+            long transaction,
+            Instant time) {
+        Base next = next(committed.base, proposal);
+        boolean isTop = top == committed || top.base.equals(next);
+        if (!builtOn.base.equals(committed.base)) {
+            throw new IllegalStateException(
+                    "a change of target " + target + " was built on " + builtOn.base + ", not on " + committed.base);
+        }
+        builtOn.data.commit(candidate);
+        NormalizedNode root = candidate.getRootNode().dataAfter();
+        committed =
+                ground(root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data, next, after);
+        if (isTop) {
+            top = committed;
+        }
+        return snapshot(transaction, time);
+    }
+
+    private static Base next(Base base, UUID proposal) {
+        return new Base(base.revision().next(), proposal);
+    }
+
+    /** The committed state. */
+    public TargetSnapshot snapshot(long transaction, Instant time) {
+        return new TargetSnapshot(
+                target, served, committed.base.revision(), transaction, time, committed.snapshot, committed.indexes);
+    }
+}

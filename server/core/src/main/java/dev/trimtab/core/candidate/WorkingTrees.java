@@ -1,0 +1,123 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.TargetId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/** The trees of all targets in the hands of the committer, which alone changes them; others may look at the same time. */
+public final class WorkingTrees {
+    private final Map<TargetId, WorkingTree> trees = new ConcurrentHashMap<>();
+    /** Revisions go on where they were when a target of the same name comes back. */
+    private final Map<TargetId, Base> removed = new ConcurrentHashMap<>();
+
+    private final AtomicLong proposals = new AtomicLong();
+    private volatile long term;
+
+    public Optional<WorkingTree> find(TargetId target) {
+        return Optional.ofNullable(trees.get(target));
+    }
+
+    /**
+     * A target's tree.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}
+     */
+    public WorkingTree require(TargetId target) {
+        return find(target).orElseThrow(() -> Targets.notFound(target));
+    }
+
+    /** The targets that {@code /system/targets} names: all but {@code system} itself. */
+    public Set<TargetId> configurable() {
+        Set<TargetId> targets = new HashSet<>(trees.keySet());
+        targets.remove(TargetId.SYSTEM);
+        return targets;
+    }
+
+    /** An empty tree that is not among these yet, and comes after what is stacked. */
+    WorkingTree fresh(TargetId target, ServedModel served) {
+        return new WorkingTree(target, served, base(target, WorkingTree::ground));
+    }
+
+    /** The same for who follows the log: it comes after what is committed. */
+    public WorkingTree freshCommitted(TargetId target, ServedModel served) {
+        return new WorkingTree(target, served, committed(target));
+    }
+
+    /** Whether all these targets are committed as {@code bases} has them. */
+    boolean areAt(Map<TargetId, Base> bases) {
+        return bases.entrySet().stream()
+                .allMatch(base -> committed(base.getKey()).equals(base.getValue()));
+    }
+
+    private Base committed(TargetId target) {
+        return base(target, WorkingTree::committed);
+    }
+
+    private Base base(TargetId target, Function<WorkingTree, WorkingTree.Ground> state) {
+        WorkingTree tree = trees.get(target);
+        return tree == null
+                ? removed.getOrDefault(target, Base.NONE)
+                : state.apply(tree).base();
+    }
+
+    /** The committed trees of now, for who builds on them without committing. */
+    WorkingTrees frozen() {
+        var frozen = new WorkingTrees();
+        trees.forEach((target, tree) -> frozen.trees.put(target, tree.frozen()));
+        frozen.removed.putAll(removed);
+        return frozen;
+    }
+
+    public Collection<WorkingTree> all() {
+        return trees.values();
+    }
+
+    /** Where the revisions of targets that are gone go on. */
+    public Map<TargetId, Base> removed() {
+        return Map.copyOf(removed);
+    }
+
+    public void restoreRemoved(Map<TargetId, Base> bases) {
+        removed.putAll(bases);
+    }
+
+    public void put(WorkingTree tree) {
+        trees.put(tree.target(), tree);
+        removed.remove(tree.target());
+    }
+
+    public void remove(TargetId target) {
+        WorkingTree tree = trees.remove(target);
+        if (tree != null) {
+            removed.put(target, tree.committed().base());
+        }
+    }
+
+    /**
+     * Begins to number proposals.
+     *
+     * @param number of the committer, which no other one has had
+     */
+    public void numberProposals(long number) {
+        term = number;
+    }
+
+    /** An id that no other proposal has. */
+    UUID nextProposal() {
+        return new UUID(term, proposals.incrementAndGet());
+    }
+
+    public void unstack() {
+        trees.values().forEach(WorkingTree::unstack);
+    }
+}

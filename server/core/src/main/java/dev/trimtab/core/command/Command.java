@@ -1,0 +1,50 @@
+package dev.trimtab.core.command;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One atomic change, as an edge decoded it.
+ *
+ * @param operations in the order the protocol applies them; each sees what the ones before it did
+ * @param comment why, for the history; at most 1,000 characters
+ * @param idempotencyKey at most 200 characters; a second command of the same principal with the same key answers the first one's
+ *     result; empty for none
+ * @param expected revisions that targets must be at (REST's If-Match); none for a target that is not named
+ * @param dryRun whether to stop before the commit
+ * @param records changed with the configuration, all or nothing, and also if the configuration is as the command wants it already
+ */
+public record Command(
+        Principal principal,
+        List<Operation> operations,
+        String comment,
+        String idempotencyKey,
+        Map<TargetId, Revision> expected,
+        boolean dryRun,
+        List<RecordChange> records) {
+    public Command {
+        operations = List.copyOf(operations);
+        expected = Map.copyOf(expected);
+        records = List.copyOf(records);
+    }
+
+    /** A command that changes no record. */
+    public Command(
+            Principal principal,
+            List<Operation> operations,
+            String comment,
+            String idempotencyKey,
+            Map<TargetId, Revision> expected,
+            boolean dryRun) {
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, List.of());
+    }
+
+    /** A command without options. */
+    public Command(Principal principal, List<Operation> operations) {
+        this(principal, operations, "", "", Map.of(), false);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.trimtab.core.command;
+
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** One operation of a command, with an absolute path. */
+public sealed interface Operation {
+    TargetId target();
+
+    Path path();
+
+    /** What it writes; null if it writes nothing. */
+    default @Nullable Value value() {
+        return null;
+    }
+
+    /** Removes the node and all below it; wildcards remove every match; an absent node is no error. */
+    record Delete(TargetId target, Path path) implements Operation {}
+
+    /** Makes the node exactly {@code value}: what the value leaves out is removed or falls back to its default. */
+    record Replace(TargetId target, Path path, Value value) implements Operation {}
+
+    /** Merges {@code value} into the node; what the value leaves out stays. */
+    record Update(TargetId target, Path path, Value value) implements Operation {}
+
+    /** Makes the node exactly {@code value}; a failure when it exists already. */
+    record Create(TargetId target, Path path, Value value) implements Operation {}
+
+    /**
+     * Changes nothing; a failure unless the node exists, or a condition holds there.
+     *
+     * @param condition null if it only has to exist
+     */
+    record Require(TargetId target, Path path, @Nullable Condition condition) implements Operation {
+        public Require(TargetId target, Path path) {
+            this(target, path, null);
+        }
+    }
+
+    /**
+     * What has to be true of a place.
+     *
+     * @param id tells it from other conditions, for idempotency keys
+     */
+    record Condition(long id, Check check) {}
+
+    /** Looks at a place in the tree that a command is built on. Thread-safe and quick. */
+    @FunctionalInterface
+    interface Check {
+        /**
+         * Why the command is refused; empty if it is not.
+         *
+         * @param node null if nothing is there
+         * @param annotations the tree's list of the annotations of all nodes below the root; null if it has none
+         */
+        Optional<Failure> failure(Instance at, @Nullable NormalizedNode node, @Nullable NormalizedNode annotations);
+    }
+}

@@ -1,0 +1,13 @@
+package dev.trimtab.core.command;
+
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+
+/** Refuses a command because one of its records is not as the command wants it; nothing was changed. */
+public final class RecordChangedException extends FailureException {
+    private static final long serialVersionUID = 1;
+
+    public RecordChangedException(String key) {
+        super(new Failure.FailedPrecondition("'" + key + "' has changed meanwhile; look at it and try again"));
+    }
+}

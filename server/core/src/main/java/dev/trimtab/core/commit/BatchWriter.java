@@ -1,0 +1,264 @@
+package dev.trimtab.core.commit;
+
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.WorkingTrees;
+import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes candidates to the log, one batch at a time, while the next batch is built on top of them.
+ *
+ * <p>What was built on a batch can be written only if all of that batch was committed and nothing else came between: {@link #stands}
+ * says whether it was so. Not thread-safe: the committer uses it.
+ */
+final class BatchWriter {
+    /** The share of the newest batch in an average, as its reciprocal. */
+    private static final int NEWEST = 8;
+
+    private final ConfigStore store;
+    private final LogFollower log;
+    private final WorkingTrees trees;
+    private final TargetLocks turns;
+    private final Executor background;
+    private @Nullable Batch written;
+    private boolean isAsExpected = true;
+    private boolean isInBackground;
+    /** What a batch takes to be built and to be written, in nanoseconds; the newest ones count most. */
+    private long building;
+
+    private volatile long writing;
+    /** How many batches are in these averages; those of a few say nothing. */
+    private long measured;
+
+    private record Batch(List<Built> built, List<Reply> replies, CompletableFuture<List<CommitOutcome>> outcomes) {}
+
+    /**
+     * Writes nothing yet.
+     *
+     * @param turns gets the commands that have to be built again
+     */
+    BatchWriter(ConfigStore store, LogFollower log, WorkingTrees trees, TargetLocks turns, Executor background) {
+        this.store = store;
+        this.log = log;
+        this.trees = trees;
+        this.turns = turns;
+        this.background = background;
+    }
+
+    boolean isBusy() {
+        return written != null;
+    }
+
+    /** Whether the same request is being written. */
+    boolean isWriting(PendingCommand repeated) {
+        return written != null
+                && written.built().stream().anyMatch(one -> one.pending().repeats(repeated));
+    }
+
+    /** Brings the trees up to the log; called while nothing is being built. */
+    void follow() {
+        if (!log.follow()) {
+            isAsExpected = false;
+            stands();
+        }
+    }
+
+    /** Is done when nothing is being written. */
+    CompletableFuture<?> writing() {
+        return written == null ? CompletableFuture.completedFuture(null) : written.outcomes();
+    }
+
+    /**
+     * Begins to write what is stacked; the batch before must be settled.
+     *
+     * @param replies given when the batch is durable
+     * @param isMoreComing whether there will be something else to do; otherwise the batch is settled when this returns
+     * @param buildTime what it took to build the batch, in nanoseconds; 0 if it was built aside
+     */
+    void write(List<Built> stacked, List<Reply> replies, boolean isMoreComing, long buildTime) {
+        building += buildTime == 0 ? 0 : (buildTime - building) / NEWEST;
+        List<Built> wanted = wanted(stacked);
+        boolean isWhole = wanted.size() == stacked.size();
+        if (!isWhole) {
+            trees.unstack();
+            wanted.forEach(one -> one.candidate().stack());
+            buildAgain(replies);
+        }
+        List<Reply> due = isWhole ? replies : List.of();
+        if (wanted.isEmpty()) {
+            due.forEach(Reply::give);
+            return;
+        }
+        // Commands for a target that the batch adds can be built only when it is there.
+        isInBackground = isMoreComing
+                && isWorthwhile()
+                && wanted.stream().noneMatch(one -> one.candidate().isOfSystem());
+        measured++;
+        log.expect(wanted);
+        written = new Batch(wanted, due, commit(wanted, isInBackground ? background : Runnable::run));
+        if (!isInBackground) {
+            settle();
+        }
+    }
+
+    /**
+     * Whether to build and to write at the same time. The same writers make two batches of half the size then, and each takes as long to be
+     * written as one of all: that pays only where building all takes longer.
+     */
+    private boolean isWorthwhile() {
+        return measured < NEWEST || writing < (isInBackground ? 2 * building : building);
+    }
+
+    private CompletableFuture<List<CommitOutcome>> commit(List<Built> batch, Executor executor) {
+        return begin(() -> commit(batch), executor);
+    }
+
+    /** Begins some work, which fails if it cannot begin. */
+    static <T> CompletableFuture<T> begin(Supplier<T> work, Executor executor) {
+        try {
+            return CompletableFuture.supplyAsync(work, executor);
+        } catch (OutOfMemoryError e) { // the system has no thread left
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one batch is written at a time
+    private List<CommitOutcome> commit(List<Built> batch) {
+        long began = System.nanoTime();
+        List<CommitOutcome> outcomes =
+                store.commit(batch.stream().map(Built::proposal).toList());
+        writing += (System.nanoTime() - began - writing) / NEWEST;
+        return outcomes;
+    }
+
+    /** Those that somebody still waits for. What was built on one of the others has to be built again. */
+    private static List<Built> wanted(List<Built> stacked) {
+        Set<UUID> dropped = new HashSet<>();
+        List<Built> wanted = new ArrayList<>();
+        for (Built built : stacked) {
+            boolean orphan = !dropped.isEmpty() && built.candidate().buildsOnOneOf(dropped);
+            if (orphan) {
+                built.pending().result().completeExceptionally(new OvertakenException());
+            }
+            if (orphan || built.pending().isGivenUp()) {
+                dropped.add(built.candidate().id());
+            } else {
+                wanted.add(built);
+            }
+        }
+        return wanted;
+    }
+
+    /** Shows and answers the batch if it is written. */
+    void settleIfWritten() {
+        if (written != null && written.outcomes().isDone()) {
+            settle();
+        }
+    }
+
+    /**
+     * Waits for the batch that is being written, and shows and answers it.
+     *
+     * @return whether what is stacked now can be written; otherwise it is forgotten, and has to be built again
+     */
+    boolean stands() {
+        settle();
+        boolean stands = isAsExpected;
+        if (!stands) {
+            trees.unstack();
+            isAsExpected = true;
+        }
+        return stands;
+    }
+
+    private void settle() {
+        Batch batch = written;
+        if (batch != null) {
+            written = null;
+            boolean isCommitted = settle(batch.built(), batch.outcomes());
+            isAsExpected &= isCommitted;
+            if (isCommitted) {
+                batch.replies().forEach(Reply::give);
+            } else {
+                buildAgain(batch.replies());
+            }
+        }
+    }
+
+    private void buildAgain(List<Reply> replies) {
+        turns.comeBack(replies.stream().map(Reply::pending).toList());
+    }
+
+    /** Returns whether all of it was committed, and nothing else came between. */
+    private boolean settle(List<Built> batch, CompletableFuture<List<CommitOutcome>> written) {
+        try {
+            List<CommitOutcome> outcomes = written.join();
+            boolean isExpected = log.follow();
+            for (int i = 0; i < outcomes.size(); i++) {
+                batch.get(i).answer(outcomes.get(i));
+            }
+            return isExpected && areCommitted(outcomes);
+        } catch (CompletionException e) {
+            if (batch.size() > 1 && isTooMuch(e.getCause())) {
+                return batch.stream()
+                        .map(one -> settle(List.of(one), commit(List.of(one), Runnable::run)))
+                        .reduce(true, Boolean::logicalAnd);
+            }
+            batch.forEach(one -> one.fail(e));
+            return false;
+        } catch (RuntimeException e) { // the next look at the log tells it again
+            batch.forEach(one -> one.fail(e));
+            return false;
+        } finally {
+            log.forget(batch);
+        }
+    }
+
+    private static boolean areCommitted(List<CommitOutcome> outcomes) {
+        return outcomes.stream().allMatch(CommitOutcome.Committed.class::isInstance);
+    }
+
+    /** Whether the proposals are too large together, and perhaps not each. */
+    private static boolean isTooMuch(@Nullable Throwable refusal) {
+        return refusal instanceof FailureException e
+                && (e.failure() instanceof Failure.Malformed || e.failure() instanceof Failure.Throttled);
+    }
+
+    /**
+     * Answers what is still being written when its outcome is known, without showing it.
+     *
+     * @param stopped the answer to commands that would have to be built again
+     */
+    void close(FailureException stopped) {
+        Batch batch = written;
+        if (batch != null) {
+            written = null;
+            var _ = batch.outcomes().whenComplete((outcomes, failure) -> {
+                if (failure == null) {
+                    for (int i = 0; i < outcomes.size(); i++) {
+                        batch.built().get(i).answer(outcomes.get(i));
+                    }
+                } else {
+                    batch.built().forEach(one -> one.fail(failure));
+                }
+                if (failure == null && areCommitted(outcomes)) {
+                    batch.replies().forEach(Reply::give);
+                } else {
+                    batch.replies().forEach(reply -> reply.pending().result().completeExceptionally(stopped));
+                }
+            });
+        }
+    }
+}

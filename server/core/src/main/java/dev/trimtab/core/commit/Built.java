@@ -1,0 +1,90 @@
+package dev.trimtab.core.commit;
+
+import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.RecordChangedException;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.history.TransactionCodec;
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.time.Instant;
+import java.util.concurrent.CompletionException;
+
+/**
+ * A candidate that can be proposed.
+ *
+ * @param transaction what it becomes, still without an index
+ * @param payload the transaction as the log has it
+ */
+@SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
+record Built(Candidate candidate, Transaction transaction, byte[] payload) implements Finished {
+    /** What fits beside others into one entry of the log. */
+    static final int SMALL_BYTES_MAX = 96 << 10;
+
+    static Built of(Candidate candidate, Instant now) {
+        PendingCommand pending = candidate.pending();
+        Command command = pending.command();
+        var transaction = new Transaction(
+                0, now, command.principal().subject(), command.comment(), pending.key(), candidate.changes());
+        return new Built(candidate, transaction, TransactionCodec.encode(transaction));
+    }
+
+    @Override
+    public PendingCommand pending() {
+        return candidate.pending();
+    }
+
+    /** Whether it takes long to write, too. */
+    boolean isLarge() {
+        return bytes() > SMALL_BYTES_MAX;
+    }
+
+    /** About what it takes in the log, with its records. */
+    long bytes() {
+        long bytes = payload.length;
+        for (RecordChange change : pending().command().records()) {
+            bytes += change.value().map(value -> value.length).orElse(0);
+        }
+        return bytes;
+    }
+
+    /** Tells the caller what the store has answered. */
+    void answer(CommitOutcome outcome) {
+        var result = pending().result();
+        switch (outcome) {
+            case CommitOutcome.Committed(long index) ->
+                result.complete(new CommitResult(
+                        index, transaction.time(), transaction.at(index).targets()));
+            case CommitOutcome.Conflict _ -> result.completeExceptionally(new OvertakenException());
+            case CommitOutcome.RecordConflict(String key) ->
+                result.completeExceptionally(new RecordChangedException(key));
+        }
+    }
+
+    /** Tells the caller that the store has given no outcome. */
+    void fail(Throwable reason) {
+        Throwable cause = reason.getCause();
+        if (cause == null || !(reason instanceof CompletionException)) {
+            cause = reason;
+        }
+        pending()
+                .result()
+                .completeExceptionally(
+                        cause instanceof FailureException ? cause : new Failure.Internal(cause).asException());
+    }
+
+    Proposal proposal() {
+        return candidate.proposal(payload);
+    }
+
+    /** The same, where other targets than its own have come, gone or changed since. */
+    Built withSystem(Base present) {
+        return new Built(candidate.withSystem(present), transaction, payload);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.trimtab.core.history;
+
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Which transactions somebody asks for.
+ *
+ * @param target that they changed; empty for any
+ * @param path at or below which they changed something; the root for anything. A list name without keys stands for every entry
+ * @param principal who made them; empty for anybody
+ * @param since time of the first
+ * @param until time of the last
+ */
+public record HistoryFilter(Optional<TargetId> target, Path path, String principal, Instant since, Instant until) {
+    public static final HistoryFilter ALL =
+            new HistoryFilter(Optional.empty(), Path.ROOT, "", Instant.MIN, Instant.MAX);
+
+    public HistoryFilter {
+        if (target.isEmpty() && !path.isRoot()) {
+            throw new IllegalArgumentException("a path is one of a target");
+        }
+    }
+
+    boolean isBy(Transaction transaction) {
+        return principal.isEmpty() || principal.equals(transaction.principal());
+    }
+
+    boolean includes(Instant time) {
+        return !time.isBefore(since) && !time.isAfter(until);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.trimtab.core.history;
+
+import com.google.common.collect.AbstractIterator;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The committed transactions from the newest down, read from the log a few at a time; nothing of them is hidden. */
+public final class ReverseHistory extends AbstractIterator<Transaction> {
+    private static final int READ_AT_ONCE = 50;
+    /** The store searches for the beginning of each read of a target's transactions, so a long walk reads more and more at once. */
+    private static final int OF_TARGET_AT_ONCE_MAX = 5_000;
+
+    private final ConfigStore store;
+    private final @Nullable TargetId target;
+    private final Deque<CommittedTransaction> read = new ArrayDeque<>();
+    private long below;
+    private int ofTargetAtOnce = READ_AT_ONCE;
+
+    private ReverseHistory(ConfigStore store, @Nullable TargetId target, long below) {
+        this.store = store;
+        this.target = target;
+        this.below = Math.min(below, store.lastIndex() + 1);
+    }
+
+    /** All transactions below an index. */
+    public static ReverseHistory of(ConfigStore store, long below) {
+        return new ReverseHistory(store, null, below);
+    }
+
+    /** The transactions below an index that changed {@code target}; the others are not looked at. */
+    public static ReverseHistory of(ConfigStore store, TargetId target, long below) {
+        return new ReverseHistory(store, target, below);
+    }
+
+    @Override
+    protected @Nullable Transaction computeNext() {
+        if (read.isEmpty()) {
+            read.addAll(target == null ? all() : ofTarget(target));
+        }
+        if (read.isEmpty()) {
+            return endOfData();
+        }
+        CommittedTransaction next = read.removeFirst();
+        below = next.index();
+        return TransactionCodec.decode(next);
+    }
+
+    private List<CommittedTransaction> ofTarget(TargetId changed) {
+        List<CommittedTransaction> downwards = store.before(changed, below, ofTargetAtOnce);
+        ofTargetAtOnce = Math.min(2 * ofTargetAtOnce, OF_TARGET_AT_ONCE_MAX);
+        return downwards;
+    }
+
+    private List<CommittedTransaction> all() {
+        List<CommittedTransaction> upwards = new ArrayList<>();
+        for (long next = Math.max(1, below - READ_AT_ONCE); next < below; ) {
+            List<CommittedTransaction> some = store.read(next, Math.toIntExact(below - next));
+            upwards.addAll(some);
+            next = some.getLast().index() + 1;
+        }
+        upwards.removeIf(transaction -> transaction.index() >= below); // what was wanted is deleted
+        return upwards.reversed();
+    }
+}

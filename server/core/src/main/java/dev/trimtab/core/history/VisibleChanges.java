@@ -1,0 +1,59 @@
+package dev.trimtab.core.history;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.VisibleEdits;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Shows changes as far as somebody may read what they changed. */
+public record VisibleChanges(Models models, Authorizer authorizer) {
+
+    /** The configuration before a migration is for a rollback alone. */
+    public TargetChange of(TargetChange change, Principal reader, TargetId target) {
+        return of(change, reader, target, UnaryOperator.identity());
+    }
+
+    /**
+     * What a reader may see of a change.
+     *
+     * @param less hides more than the policy does
+     */
+    public TargetChange of(TargetChange change, Principal reader, TargetId target, UnaryOperator<Visibility> less) {
+        PolicyDecision decision = authorizer.decide(reader, Action.READ, target);
+        List<Edit> seen = models.find(change.model())
+                .map(served -> served.model())
+                .map(model -> VisibleEdits.of(
+                        model,
+                        change.edits(),
+                        less.apply(authorizer.visibility(decision, reader, target, model.root()))))
+                .orElseGet(() -> ofUnknownModel(change.edits(), reader, target, decision));
+        return new TargetChange(
+                change.model(), change.revision(), seen, change.migrated().map(one -> one.seenBy(decision)));
+    }
+
+    /** Nobody can say any more what was secret in it. */
+    private List<Edit> ofUnknownModel(List<Edit> edits, Principal reader, TargetId target, PolicyDecision decision) {
+        PolicyDecision secrets = authorizer.decide(reader, Action.REVEAL, target);
+        return edits.stream()
+                .filter(edit -> decision.allows(edit.path()))
+                .map(edit -> secrets.allows(edit.path()) ? edit : masked(edit))
+                .toList();
+    }
+
+    private static Edit masked(Edit edit) {
+        return switch (edit) {
+            case Edit.Put(var path, var _, String before) ->
+                new Edit.Put(path, Mask.JSON, before == null ? null : Mask.JSON);
+            case Edit.Delete(var path, var _) -> new Edit.Delete(path, Mask.JSON);
+        };
+    }
+}

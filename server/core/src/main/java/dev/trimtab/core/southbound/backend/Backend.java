@@ -1,0 +1,79 @@
+package dev.trimtab.core.southbound.backend;
+
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import java.util.List;
+
+/**
+ * The connection to one target's backend.
+ *
+ * <p>Connects by itself and again after a loss, until it is closed. Used by one reconciler; {@link #session} may be asked from any
+ * thread.
+ */
+public interface Backend extends AutoCloseable {
+
+    /**
+     * Number of the present connection, going up with each new one; 0 while there is none. What a backend held before a new session is
+     * not known any more.
+     */
+    long session();
+
+    /** Why there is no connection, for whoever configures the target; empty while there is one, and while nothing is known yet. */
+    String problem();
+
+    /**
+     * Makes one atomic change; returns when the backend has confirmed all of it.
+     *
+     * @throws BackendRefusedException when the backend will not have it; nothing was changed
+     * @throws BackendUnavailableException when the backend did not answer or cannot now; it may or may not have changed
+     */
+    void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
+    default boolean arbitrates() {
+        return true;
+    }
+
+    /** Something that a backend has in its configuration: a leaf, or a container or list entry as JSON. */
+    record Reading(Path path, Value value) {}
+
+    /**
+     * What the backend has configured at and below {@code at}; empty if nothing is there.
+     *
+     * @throws BackendRefusedException when the backend does not tell
+     * @throws BackendUnavailableException when the backend did not answer or cannot now
+     */
+    List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException;
+
+    /** As {@link #read}, of the state that an adapter reports. */
+    default List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
+        return List.of();
+    }
+
+    /**
+     * Tells an adapter that the target was removed. It does nothing if it has seen a greater term.
+     *
+     * @param deletes whether it deletes the target's objects first
+     */
+    default void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {}
+
+    /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */
+    record Module(String name, String version) {}
+
+    /**
+     * The modules that the backend says it has. Costs nothing once it has answered in this session.
+     *
+     * @throws BackendRefusedException when the backend does not tell
+     * @throws BackendUnavailableException when the backend did not answer
+     */
+    List<Module> modules() throws BackendRefusedException, BackendUnavailableException;
+
+    /**
+     * Has {@code follower} told what is at and below {@code path}, and then every change, until it hears that this has ended: with this
+     * session at the latest. Returns at once. However much is told, it takes no time from {@link #set}.
+     */
+    void follow(Path path, ReportListener follower);
+
+    @Override
+    void close();
+}

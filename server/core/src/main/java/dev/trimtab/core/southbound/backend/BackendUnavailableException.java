@@ -1,0 +1,24 @@
+package dev.trimtab.core.southbound.backend;
+
+/** A backend did not answer, or cannot at present; the message says what was seen. */
+public final class BackendUnavailableException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final boolean unanswered;
+
+    /** The backend has answered that it cannot, or never got the request. */
+    public BackendUnavailableException(String reason) {
+        this(reason, false);
+    }
+
+    /** @param unanswered whether the request may have left and no answer came */
+    public BackendUnavailableException(String reason, boolean unanswered) {
+        super(reason);
+        this.unanswered = unanswered;
+    }
+
+    /** Whether the backend may still carry the request out. */
+    public boolean isUnanswered() {
+        return unanswered;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.trimtab.core.southbound.diff;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.List;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Looks nodes up in a configuration whose model may not have them. */
+public final class Nodes {
+    private Nodes() {}
+
+    /** The node at {@code path}; of a list as a whole the entries; nothing where the model has no such node. */
+    public static List<Match> at(TargetSnapshot snapshot, Path path) {
+        try {
+            return PathResolver.expand(
+                    snapshot.model(),
+                    path,
+                    snapshot.read(YangInstanceIdentifier.of()).orElse(null));
+        } catch (FailureException e) {
+            return List.of();
+        }
+    }
+
+    /** The children of a container or list entry, of lists the entries. */
+    public static List<Match> below(TargetSnapshot snapshot, Instance at) {
+        return at(snapshot, at.path().child(PathElement.ANY));
+    }
+
+    /** Whether the model has a node that {@code path} can name. */
+    public static boolean isKnown(LoadedModel model, Path path) {
+        try {
+            return PathResolver.exists(model, path);
+        } catch (FailureException e) {
+            return false;
+        }
+    }
+
+    /** Whether a node is a leaf with the default of its model. */
+    public static boolean isDefault(SchemaNode schema, NormalizedNode node) {
+        return schema.kind() == Kind.LEAF
+                && schema.defaults().equals(List.of(schema.type().canonical(node.body())));
+    }
+
+    /** The list of an entry. */
+    public static Path list(Path entry) {
+        return entry.parent().child(entry.elements().getLast().name());
+    }
+}

@@ -1,0 +1,120 @@
+package dev.trimtab.core.southbound.diff;
+
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deletes that take out of a backend what this server has set there, and nothing that others have.
+ *
+ * <p>A list entry goes as a whole if nobody else has configured anything in it. Otherwise only what is ours goes.
+ */
+public final class OwnDeletes {
+    private final DeviceReads device;
+    private final List<TargetSnapshot> held;
+    private final TargetSnapshot intended;
+    private final Set<Path> paths = new LinkedHashSet<>();
+    private final Set<Path> leftBehind = new LinkedHashSet<>();
+
+    /** @param held every configuration of which the backend may have something */
+    OwnDeletes(DeviceReads device, List<TargetSnapshot> held, TargetSnapshot intended) {
+        this.device = device;
+        this.held = held;
+        this.intended = intended;
+    }
+
+    List<Path> paths() {
+        return List.copyOf(paths);
+    }
+
+    /** The outermost entries that stay, because others use them or the device does not tell. */
+    List<Path> leftBehind() {
+        return List.copyOf(leftBehind);
+    }
+
+    /** Adds what has to go at {@code place} before the intended configuration is merged into the backend's. */
+    void add(Path place) throws BackendUnavailableException {
+        for (TargetSnapshot before : held) {
+            for (Match node : StaleNodes.of(before, intended, place)) {
+                if (Nodes.isKnown(intended.model(), node.instance().path()) || isThere(node)) {
+                    add(before, node, null);
+                }
+            }
+        }
+    }
+
+    /** Whether the backend has a node that the target's present model does not know; it may not know it either. */
+    private boolean isThere(Match node) throws BackendUnavailableException {
+        try {
+            return !device.at(node.instance()).isEmpty();
+        } catch (BackendRefusedException e) {
+            return false;
+        }
+    }
+
+    private boolean mayBeThere(Instance entry, TargetSnapshot before) throws BackendUnavailableException {
+        try {
+            return device.has(entry, before);
+        } catch (BackendRefusedException e) {
+            return true;
+        }
+    }
+
+    /** @param others whether somebody else uses a node; null where the backend was not asked yet */
+    private void add(TargetSnapshot before, Match node, @Nullable Predicate<Path> others)
+            throws BackendUnavailableException {
+        Instance at = node.instance();
+        Path path = at.path();
+        if (path.hasWildcard()) {
+            return; // a key whose value is "*" would name every entry
+        }
+        boolean isLeaf = switch (at.schema().kind()) {
+            case LEAF, LEAF_LIST, ANYDATA -> true;
+            case ROOT, CONTAINER, LIST -> false;
+        };
+        if (isLeaf) {
+            if (!at.schema().isKey() && !repeatsKey(node)) {
+                paths.add(path);
+            }
+            return;
+        }
+        Predicate<Path> used = others;
+        if (at.isEntry() || at.schema().presence()) {
+            used = others == null ? ForeignConfig.in(at, before.model(), held, device) : others;
+            if (!used.test(path)) {
+                paths.add(path);
+                return;
+            }
+            if (others == null && mayBeThere(at, before)) {
+                leftBehind.add(path);
+            }
+        }
+        for (Match child : Nodes.below(before, at)) {
+            add(before, child, used);
+        }
+    }
+
+    /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */
+    public static boolean repeatsKey(Match leaf) {
+        SchemaNode schema = leaf.instance().schema();
+        SchemaNode list = schema.parent();
+        while (list != null && list.kind() != Kind.LIST) {
+            list = list.parent();
+        }
+        return list != null
+                && list.keyNodes().stream()
+                        .anyMatch(key ->
+                                key.name().equals(schema.name()) && key.type().base() == LeafType.Base.LEAFREF);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.trimtab.core.southbound.reconcile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * The stored note that an adapter has a target. It outlasts the target until the adapter has released it.
+ *
+ * @param connection what is needed to reach the adapter, and whether it is to delete the objects
+ * @param removalTerm the term with which the target is released; 0 until it is removed
+ */
+public record AdapterRecord(TargetId target, ConnectionSettings connection, long removalTerm) {
+    static final String PREFIX = "adapter/";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static String prefix(TargetId target) {
+        return PREFIX + target + "/";
+    }
+
+    public static String address(ConnectionSettings connection) {
+        return connection.addresses().getFirst() + ":" + connection.port();
+    }
+
+    String key() {
+        return prefix(target) + address(connection);
+    }
+
+    boolean isRemoved() {
+        return removalTerm > 0;
+    }
+
+    /** Only a record of a removed target says that objects are to be deleted. */
+    byte[] bytes() {
+        ObjectNode json = JSON.createObjectNode()
+                .put("target", target.value())
+                .put("port", connection.port())
+                .put("tls", connection.security().tls())
+                .put("tls-name", connection.security().name())
+                .put("credentials", connection.security().credentials())
+                .put("connect-timeout", connection.connectTimeout().toMillis())
+                .put("request-timeout", connection.requestTimeout().toMillis())
+                .put("removal-term", removalTerm)
+                .put("delete", isRemoved() && connection.deletesOnRemoval());
+        connection.addresses().forEach(json.putArray("addresses")::add);
+        return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    static AdapterRecord of(StoredRecord stored) {
+        JsonNode json;
+        try {
+            json = JSON.readTree(stored.value());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the record " + stored.key() + " cannot be read", e);
+        }
+        var connection = new ConnectionSettings(
+                json.path("addresses").valueStream().map(JsonNode::asText).toList(),
+                json.path("port").asInt(),
+                new ConnectionSettings.Security(
+                        json.path("tls").asBoolean(),
+                        json.path("tls-name").textValue(),
+                        json.path("credentials").textValue()),
+                Duration.ofMillis(json.path("connect-timeout").asLong()),
+                Duration.ofMillis(json.path("request-timeout").asLong()),
+                false,
+                ConnectionSettings.Drift.DEFAULT,
+                ConnectionSettings.Messages.UNBOUNDED,
+                json.path("delete").asBoolean());
+        return new AdapterRecord(
+                new TargetId(json.path("target").asText()),
+                connection,
+                json.path("removal-term").asLong());
+    }
+}

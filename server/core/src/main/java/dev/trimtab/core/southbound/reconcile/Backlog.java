@@ -1,0 +1,139 @@
+package dev.trimtab.core.southbound.reconcile;
+
+import dev.trimtab.core.southbound.diff.ChangedPaths;
+import dev.trimtab.core.target.Change;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of one target that its backend has not confirmed, and the signals its reconciler waits for.
+ *
+ * <p>Bounded: beyond {@value #CHANGES_MAX} changes the paths are forgotten, and the configurations are compared. Thread-safe.
+ */
+public final class Backlog {
+    private static final int CHANGES_MAX = 1000;
+
+    private final List<Step> steps = new ArrayList<>();
+    /** Where the steps lead; null while there are none. */
+    private @Nullable TargetSnapshot newest;
+    /** Revision of the newest change whose paths were forgotten or missed; null while there is none. */
+    private @Nullable Revision forgotten;
+
+    /** How often the whole configuration was asked for. */
+    private long asked;
+    /** The same when the reconciler looked last, and when the backend confirmed something last. */
+    private long seen;
+
+    private long answered;
+
+    private boolean signalled;
+    private boolean closed;
+
+    /**
+     * One change, without its trees and its content, of which many would fill the heap while a backend is away.
+     *
+     * @param touched paths of its edits
+     */
+    record Step(Revision revision, long transaction, List<Path> touched) {
+        private boolean isWithin(Set<Path> places) {
+            return !touched.isEmpty() && touched.stream().allMatch(path -> ChangedPaths.isWithin(path, places));
+        }
+    }
+
+    /**
+     * What waits to be sent.
+     *
+     * @param newest where the steps lead; null if there are none
+     * @param incomplete whether there were changes whose paths are not known
+     * @param whole whether the backend is to get the whole configuration
+     */
+    record Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole) {}
+
+    /**
+     * The revisions of which something is known to be left at {@code sent}: later changes did not overwrite all of them. Of what came before
+     * a change whose paths are not here, that is not known.
+     */
+    synchronized List<Revision> carriedBy(Revision sent) {
+        List<Revision> carried = new ArrayList<>();
+        Set<Path> later = new HashSet<>();
+        long next = sent.value();
+        for (Step step : steps.reversed()) {
+            if (step.revision().value() == next) {
+                if (!step.isWithin(later)) {
+                    carried.add(step.revision());
+                }
+                later.addAll(step.touched());
+                next--;
+            }
+        }
+        return carried;
+    }
+
+    public synchronized void add(Change change) {
+        newest = change.view().snapshot();
+        if (steps.size() < CHANGES_MAX) {
+            List<Path> touched = change.edits().stream().map(Edit::path).toList();
+            steps.add(new Step(newest.revision(), change.transaction(), touched));
+        } else {
+            forgotten = newest.revision();
+        }
+        signal();
+    }
+
+    /** Nobody has told what changed up to {@code newest}. */
+    public synchronized void missed(Revision newest) {
+        forgotten = forgotten == null || forgotten.compareTo(newest) < 0 ? newest : forgotten;
+    }
+
+    /** What the backend has is not relied on any more: it gets the whole configuration. */
+    public synchronized void forget() {
+        asked++;
+        signal();
+    }
+
+    public synchronized void signal() {
+        signalled = true;
+        notifyAll();
+    }
+
+    public synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+
+    public synchronized boolean isClosed() {
+        return closed;
+    }
+
+    synchronized Waiting waiting() {
+        seen = asked;
+        return new Waiting(List.copyOf(steps), newest, forgotten != null, asked > answered);
+    }
+
+    /** Drops what was confirmed: every change up to {@code revision}; what came since {@link #waiting} was asked still waits. */
+    synchronized void confirmed(Revision revision) {
+        answered = seen;
+        steps.removeIf(step -> step.revision().compareTo(revision) <= 0);
+        newest = steps.isEmpty() ? null : newest;
+        if (forgotten != null && forgotten.compareTo(revision) <= 0) {
+            forgotten = null;
+        }
+    }
+
+    /** Returns after a signal, or after {@code millis}; false when closed. */
+    @SuppressWarnings("WaitNotInLoop") // a time limit is one of the reasons to return
+    synchronized boolean await(long millis) throws InterruptedException {
+        if (!signalled && !closed) {
+            wait(millis);
+        }
+        signalled = false;
+        return !closed;
+    }
+}

@@ -1,0 +1,393 @@
+package dev.trimtab.core.southbound.reconcile;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.Pauses;
+import dev.trimtab.core.southbound.diff.Nodes;
+import dev.trimtab.core.southbound.reconcile.ChangePlanner.Plan;
+import dev.trimtab.core.southbound.state.Accounting;
+import dev.trimtab.core.southbound.state.StateReport;
+import dev.trimtab.core.store.Skipped;
+import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives one target's backend to the intended configuration.
+ *
+ * <p>Signals say that something changed, never what: each round reads intended and applied, sends the difference, and may run
+ * twice. In a new session with the backend nothing is taken for granted: it gets the whole configuration as one atomic change, or,
+ * where drift is not corrected, it is "not verified" until it has been compared. Where the backend is not this server's alone, a change
+ * touches only what the server has set there.
+ */
+public final class Reconciler implements Runnable {
+    private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
+    private static final Duration RETRY_FIRST = Duration.ofMillis(200);
+    private static final Duration RETRY_MAX = Duration.ofSeconds(10);
+    private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
+    private static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
+
+    private final TargetId target;
+    private final ModelId model;
+    private final Targets targets;
+    private final boolean exclusive;
+    /** Whether each new session gets all that is intended, whatever the backend has. */
+    private final boolean corrects;
+
+    private final SentRevisions held;
+    private final LateSets lateSets;
+    private final Backend backend;
+    private final ChangePlanner planner;
+    private final Backlog backlog;
+    private final Results results;
+    private final StateReport report;
+    private final InstantSource clock;
+    private final long term;
+    private final Runnable onApplied;
+    private final Runnable compare;
+    private final AdapterSession adapter;
+    private final AdapterResults adapterResults;
+
+    /** What the backend confirmed in the present session; null when that is not known. */
+    private @Nullable TargetSnapshot applied;
+
+    /** Whether the backend has refused something since it confirmed last. */
+    private boolean hasRefused;
+
+    /** Whether a change has failed since then, so that the backend may have any part of it. */
+    private boolean hasFailed;
+    /** Why the backend has to be compared once it has confirmed; empty if it need not. */
+    private String doubt = "";
+
+    /** What was reported of master arbitration; null before the first change. */
+    private @Nullable Boolean arbitrates;
+
+    private long session;
+    private Duration pause = RETRY_FIRST;
+
+    /**
+     * @param onApplied called after each change that the backend has confirmed
+     * @param compare has the backend compared with what it was given
+     */
+    public Reconciler(
+            Context context, Backend backend, Backlog backlog, long term, Runnable onApplied, Runnable compare) {
+        this.target = context.settings().target();
+        this.model = context.settings().model();
+        this.targets = context.targets();
+        this.results = context.results();
+        this.report = context.report();
+        this.clock = context.clock();
+        this.exclusive = context.connection().exclusive();
+        this.corrects = context.connection().drift().policy() == Policy.CORRECT;
+        this.held = context.held();
+        this.lateSets = context.lateSets();
+        this.backend = backend;
+        this.planner = new ChangePlanner(context, backend, term);
+        this.backlog = backlog;
+        this.term = term;
+        this.onApplied = onApplied;
+        this.compare = compare;
+        this.adapterResults = new AdapterResults(context);
+        this.adapter = new AdapterSession(context, backend, adapterResults);
+    }
+
+    /** What every reconciler of a server shares, and what it knows of its target. */
+    public record Context(
+            TargetSettings settings,
+            ConnectionSettings connection,
+            SentRevisions held,
+            LateSets lateSets,
+            Targets targets,
+            Results results,
+            StateReport report,
+            Accounting accounting,
+            Releases releases,
+            InstantSource clock) {}
+
+    @Override
+    public void run() {
+        try (backend) {
+            report.term(term);
+            long wait = 0;
+            while (backlog.await(wait)) {
+                wait = round();
+            }
+        } catch (InterruptedException e) {
+            log.atDebug().addKeyValue("target", target).log("reconciler is told to stop");
+        }
+    }
+
+    /** One look and, where it is needed, one change; answers the milliseconds to wait for a signal, 0 for without end. */
+    private long round() throws InterruptedException {
+        Optional<TargetView> view = targets.find(target);
+        if (view.isEmpty() || !view.get().model().id().equals(model)) {
+            return 0; // the settings are about to change, or the trees are: another reconciler comes, or another signal
+        }
+        TargetSnapshot intended = view.get().snapshot();
+        report.intended(intended.revision());
+        long present = backend.session();
+        if (present == 0) {
+            session = 0;
+            report.disconnected(backend.problem());
+            return 0;
+        }
+        if (present != session) {
+            session = present;
+            applied = null;
+            doubt = corrects ? doubt : "the backend has not been compared since it was connected";
+            adapterResults.lostTrack();
+            report.connected();
+        }
+        Instant now = clock.instant();
+        long wait = reconcile(intended, now);
+        long untilDue = lateSets.nextDue(now)
+                .map(due -> Duration.between(now, due).toMillis() + 1)
+                .orElse(0L);
+        return wait == 0 || untilDue == 0 ? Math.max(wait, untilDue) : Math.min(wait, untilDue);
+    }
+
+    private long reconcile(TargetSnapshot intended, Instant now) throws InterruptedException {
+        Backlog.Waiting waiting = backlog.waiting();
+        TargetSnapshot from = applied;
+        if (from == null
+                || waiting.whole()
+                || waiting.incomplete()
+                || !from.model().equals(intended.model())
+                || !lateSets.due(now).isEmpty()) {
+            return send(from == null ? held.next(intended) : intended, waiting, false, now);
+        }
+        // As far as the changes that were handed over: the trees may be ahead of them, and what differs there is not
+        // known yet.
+        TargetSnapshot to = waiting.newest();
+        if (to == null || to.revision().compareTo(from.revision()) <= 0) {
+            backlog.confirmed(from.revision());
+            return 0;
+        }
+        return send(to, waiting, true, now);
+    }
+
+    /** @param followsSteps whether the steps that wait name everything in which the backend differs */
+    private long send(TargetSnapshot intended, Backlog.Waiting waiting, boolean followsSteps, Instant now)
+            throws InterruptedException {
+        report.pending();
+        Plan plan;
+        try {
+            adapter.beforeSet();
+            plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
+            if (!plan.change().isEmpty() || keepsPartOfRefused()) {
+                if (!maySend(intended, plan.change())) {
+                    return 0;
+                }
+                set(intended, plan.change());
+            } else if (applied == null && doubt.isEmpty()) {
+                doubt = "there was nothing to send, and the backend has not been compared yet";
+            }
+            adapter.afterSet();
+        } catch (BackendRefusedException e) {
+            return refused(intended, waiting, e);
+        } catch (BackendUnavailableException e) {
+            return unavailable(e);
+        }
+        if (!lateSets.due(now).isEmpty()) {
+            lateSets.repaired(now);
+            doubt = UNANSWERED;
+        }
+        confirmed(intended, waiting.steps(), plan);
+        return 0;
+    }
+
+    private Plan following(TargetSnapshot intended, Backlog.Waiting waiting)
+            throws BackendRefusedException, BackendUnavailableException {
+        TargetSnapshot from = requireNonNull(applied);
+        return planner.difference(List.of(from), intended, touched(waiting, from));
+    }
+
+    private Plan catchingUp(TargetSnapshot intended, Backlog.Waiting waiting, Instant now)
+            throws BackendRefusedException, BackendUnavailableException {
+        boolean hasBase = applied != null || (!corrects && held.confirmed().isPresent());
+        return waiting.whole() || !hasBase
+                ? planner.whole(intended)
+                : planner.catchUp(applied == null ? held.snapshots() : List.of(applied), intended, hasFailed, now);
+    }
+
+    private void set(TargetSnapshot intended, BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<BackendChange> parts = planner.parts(change, intended);
+        for (int i = 0; i < parts.size(); i++) {
+            try {
+                backend.set(parts.get(i));
+            } catch (BackendUnavailableException e) {
+                if (e.isUnanswered()) {
+                    lateSets.add(intended);
+                    doubt = UNANSWERED;
+                }
+                throw e;
+            } catch (BackendRefusedException e) {
+                if (i == 0) {
+                    throw e;
+                }
+                held.keptPart();
+                applied = null;
+                throw new BackendRefusedException(
+                        "it took " + i + " of " + parts.size() + " parts and refused the next: " + e.getMessage());
+            }
+        }
+        if (!Objects.equals(arbitrates, backend.arbitrates())) {
+            arbitrates = backend.arbitrates();
+            report.arbitration(arbitrates);
+        }
+    }
+
+    private void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan) throws InterruptedException {
+        boolean isNews = !plan.change().isEmpty()
+                || held.confirmed()
+                        .filter(last -> last.revision().equals(intended.revision()))
+                        .isEmpty();
+        applied = intended;
+        hasRefused = false;
+        hasFailed = false;
+        held.confirmed(intended);
+        pause = RETRY_FIRST;
+        report.leftBehind(
+                plan.leftBehind(),
+                report.leftBehind().stream()
+                        .filter(entry -> !Nodes.at(intended, entry).isEmpty())
+                        .toList());
+        if (!doubt.isEmpty()) {
+            report.unverified(doubt);
+            doubt = "";
+            compare.run();
+        }
+        adapterResults.confirmed(intended, steps, backlog.carriedBy(intended.revision()));
+        if (isNews) {
+            noteApplied(intended, steps, plan.leftBehind());
+            log.atInfo()
+                    .addKeyValue("target", target)
+                    .addKeyValue("transaction", intended.transaction())
+                    .addKeyValue("revision", intended.revision().value())
+                    .log("applied by the backend");
+        }
+        backlog.confirmed(intended.revision());
+        report.applied(intended.revision(), lateSets.threaten(intended.revision()));
+        onApplied.run();
+        backlog.signal(); // something may have been committed meanwhile
+    }
+
+    /**
+     * When one system behind an adapter refuses a change, the others keep their part of it. The adapter has to hear that the change is
+     * undone, although that leaves no difference to what it confirmed last: it gets an empty change.
+     */
+    private boolean keepsPartOfRefused() throws BackendUnavailableException {
+        return hasRefused && planner.isAdapter();
+    }
+
+    /**
+     * Notes what is sent, unless each new session replaces all that a device has. A removed target is shown as empty after it has let go
+     * of its backend, which must not be told that.
+     */
+    private boolean maySend(TargetSnapshot intended, BackendChange change) {
+        if (change.reminder() != null) {
+            return held.sendingToAdapter(intended);
+        }
+        return (exclusive && corrects) ? held.isOurs() : held.sending(intended);
+    }
+
+    private long refused(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)
+            throws InterruptedException {
+        pause = RETRY_FIRST;
+        hasRefused = true;
+        List<Backlog.Step> steps = waiting.steps();
+        adapter.refused(intended, steps, refusal);
+        for (Backlog.Step step : steps.subList(Math.max(0, steps.size() - TargetResult.KEPT), steps.size())) {
+            if (step.revision().compareTo(intended.revision()) < 0) {
+                noteRefused(step.transaction(), step.revision(), refusal);
+            }
+        }
+        noteRefused(intended.transaction(), intended.revision(), refusal);
+        report.refused(reason(refusal));
+        held.refused();
+        if (!doubt.isEmpty()) {
+            compare.run(); // a device that has lost its configuration may refuse a difference for that reason
+        }
+        log.atWarn()
+                .addKeyValue("target", target)
+                .addKeyValue("transaction", intended.transaction())
+                .addKeyValue("reason", reason(refusal))
+                .log("refused by the backend");
+        return REFUSED_RETRY.toMillis();
+    }
+
+    private long unavailable(BackendUnavailableException reason) {
+        applied = null; // whether it changed is not known
+        hasFailed = true;
+        adapterResults.lostTrack();
+        report.unreachable(reason(reason));
+        log.atWarn()
+                .addKeyValue("target", target)
+                .addKeyValue("reason", reason(reason))
+                .log("backend did not answer");
+        Duration now = pause;
+        pause = Pauses.after(pause, RETRY_MAX);
+        return now.toMillis();
+    }
+
+    private static String reason(Exception exception) {
+        return String.valueOf(exception.getMessage());
+    }
+
+    private void noteApplied(TargetSnapshot sent, List<Backlog.Step> steps, List<Path> leftBehind)
+            throws InterruptedException {
+        String remark = leftBehind.isEmpty()
+                ? adapterResults.exceptions(sent, steps)
+                : "still on the device, which has or may have configuration of others in it: "
+                        + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
+        Revision revision = sent.revision();
+        Skipped skipped = Skipped.before(revision, backlog.carriedBy(revision));
+        note(new TargetResult(
+                        target, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), remark)
+                .skipping(skipped));
+    }
+
+    private void noteRefused(long transaction, Revision revision, BackendRefusedException refusal)
+            throws InterruptedException {
+        if (!adapterResults.hasArrived(transaction)) {
+            note(new TargetResult(
+                    target, transaction, revision, TargetResult.Status.REFUSED, clock.instant(), reason(refusal)));
+        }
+    }
+
+    private void note(TargetResult result) throws InterruptedException {
+        if (result.index() > 0) {
+            results.add(List.of(result));
+        }
+    }
+
+    private static List<Path> touched(Backlog.Waiting waiting, TargetSnapshot applied) {
+        return waiting.steps().stream()
+                .filter(step -> step.revision().compareTo(applied.revision()) > 0)
+                .flatMap(step -> step.touched().stream())
+                .toList();
+    }
+}

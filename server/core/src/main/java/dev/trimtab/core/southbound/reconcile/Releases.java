@@ -1,0 +1,256 @@
+package dev.trimtab.core.southbound.reconcile;
+
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.Connector;
+import dev.trimtab.core.southbound.backend.Pauses;
+import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells adapters of removed targets, however long they are away and across restarts of the server. Thread-safe. Source: ADR 44.
+ *
+ * <p>An adapter is noted in the store before it gets a target's first Set. So a start finds every note whose target is gone.
+ */
+public final class Releases implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Releases.class);
+    private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+
+    private final ConfigStore store;
+    private final Targets targets;
+    private final Connector connector;
+    private final Mastership mastership;
+    private final Consumer<ConnectionSettings> onReleased;
+    /** Removals that the store does not have yet, each with the target's last connection if that is known. */
+    private final Map<TargetId, Optional<ConnectionSettings>> unrecorded = new ConcurrentHashMap<>();
+
+    private final Set<Supervised> workers = ConcurrentHashMap.newKeySet();
+    private volatile Supervisor supervisor = new Supervisor();
+    private volatile boolean closed;
+
+    /** @param onReleased told of an adapter that has released a target, whose objects another target may be waiting for */
+    public Releases(
+            ConfigStore store,
+            Targets targets,
+            Connector connector,
+            Mastership mastership,
+            Consumer<ConnectionSettings> onReleased) {
+        this.store = store;
+        this.targets = targets;
+        this.connector = connector;
+        this.mastership = mastership;
+        this.onReleased = onReleased;
+    }
+
+    /** Goes on with what the last run has not finished. */
+    public void start(Supervisor supervisor) {
+        this.supervisor = supervisor;
+        for (StoredRecord stored : store.records(AdapterRecord.PREFIX)) {
+            AdapterRecord adapter = AdapterRecord.of(stored);
+            if (adapter.isRemoved()) {
+                work(adapter.target(), () -> release(adapter));
+            } else if (targets.settings(adapter.target()).isEmpty()) {
+                removed(adapter.target(), null);
+            }
+        }
+    }
+
+    /**
+     * A target was removed. Returns at once.
+     *
+     * @param last its connection; null if it had none, or that is not known
+     */
+    public void removed(TargetId target, @Nullable ConnectionSettings last) {
+        if (unrecorded.putIfAbsent(target, Optional.ofNullable(last)) == null) {
+            work(target, () -> {
+                for (Duration pause = PAUSE_FIRST; !tryRecordRemoval(target); pause = Pauses.after(pause, PAUSE_MAX)) {
+                    Thread.sleep(pause);
+                }
+            });
+        }
+    }
+
+    private boolean tryRecordRemoval(TargetId target) {
+        try {
+            recordRemoval(target);
+            return true;
+        } catch (FailureException e) {
+            log.atWarn()
+                    .addKeyValue("target", target)
+                    .addKeyValue("reason", e.failure().message())
+                    .log("the removal waits for the store");
+            return false;
+        }
+    }
+
+    /** Stores a removal that is not stored yet. A new target of the same name calls it before it gets its term, which is then greater. */
+    public void recordRemoval(TargetId target) {
+        if (!unrecorded.containsKey(target)) {
+            return;
+        }
+        synchronized (this) {
+            Optional<ConnectionSettings> last = unrecorded.get(target);
+            if (last != null) {
+                store.records(AdapterRecord.prefix(target)).forEach(stored -> recordRemoval(stored, last));
+                unrecorded.remove(target);
+            }
+        }
+    }
+
+    private void recordRemoval(StoredRecord stored, Optional<ConnectionSettings> last) {
+        AdapterRecord before = AdapterRecord.of(stored);
+        if (!before.isRemoved()) {
+            ConnectionSettings connection = last.filter(
+                            one -> AdapterRecord.address(one).equals(AdapterRecord.address(before.connection())))
+                    .orElse(before.connection());
+            var removed = new AdapterRecord(before.target(), connection, mastership.next());
+            change(RecordChange.replace(stored, removed.bytes()));
+            work(removed.target(), () -> release(removed));
+        }
+    }
+
+    /**
+     * Notes an adapter before a target's first Set goes there. If it still has a removed target of the same name, it releases that first:
+     * otherwise it would delete the objects that were to stay.
+     */
+    void enrol(TargetId target, ConnectionSettings connection, Backend adapter) throws BackendUnavailableException {
+        var wanted = new AdapterRecord(target, connection, 0);
+        Optional<AdapterRecord> removed =
+                store.find(wanted.key()).map(AdapterRecord::of).filter(AdapterRecord::isRemoved);
+        if (removed.isPresent() && targets.settings(target).isPresent()) {
+            tell(removed.get(), adapter);
+        }
+        Optional<StoredRecord> stored = store.find(wanted.key());
+        if (stored.isEmpty()) {
+            change(RecordChange.create(wanted.key(), wanted.bytes()));
+        } else if (!AdapterRecord.of(stored.get()).isRemoved()
+                && !Arrays.equals(stored.get().value(), wanted.bytes())) {
+            change(RecordChange.replace(stored.get(), wanted.bytes()));
+        }
+        if (targets.settings(target).isEmpty()) { // it was removed meanwhile
+            removed(target, null);
+        }
+    }
+
+    /** Whether there was an adapter at this address for a target of this name. */
+    boolean hasNoted(TargetId target, ConnectionSettings connection) {
+        return store.find(new AdapterRecord(target, connection, 0).key()).isPresent();
+    }
+
+    private void release(AdapterRecord removed) throws InterruptedException {
+        var news = new Semaphore(0);
+        try (Backend adapter = connector.connect(removed.target(), removed.connection(), news::release)) {
+            for (Duration pause = PAUSE_FIRST; pending(removed).isPresent(); pause = Pauses.after(pause, PAUSE_MAX)) {
+                if (adapter.session() != 0 && tryTell(removed, adapter)) {
+                    return;
+                }
+                if (news.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                    news.drainPermits();
+                }
+            }
+        }
+    }
+
+    private boolean tryTell(AdapterRecord removed, Backend adapter) {
+        try {
+            tell(removed, adapter);
+            return true;
+        } catch (BackendUnavailableException | FailureException e) {
+            log.atWarn()
+                    .addKeyValue("target", removed.target())
+                    .addKeyValue("reason", e.getMessage())
+                    .log("the adapter has not released the removed target yet");
+            return false;
+        }
+    }
+
+    private void tell(AdapterRecord removed, Backend adapter) throws BackendUnavailableException {
+        try {
+            adapter.release(removed.removalTerm(), removed.connection().deletesOnRemoval());
+        } catch (BackendRefusedException e) {
+            throw new BackendUnavailableException(
+                    "the removed target " + removed.target() + " is not released: " + e.getMessage());
+        }
+        pending(removed).ifPresent(stored -> change(RecordChange.remove(stored)));
+        log.atInfo().addKeyValue("target", removed.target()).log("the adapter has released the removed target");
+        onReleased.accept(removed.connection());
+    }
+
+    private Optional<StoredRecord> pending(AdapterRecord removed) {
+        return store.find(removed.key())
+                .filter(stored -> AdapterRecord.of(stored).removalTerm() == removed.removalTerm());
+    }
+
+    private void change(RecordChange change) {
+        if (store.commit(List.of(Proposal.ofRecords(List.of(change)))).getFirst()
+                        instanceof CommitOutcome.RecordConflict
+                && change.value().isPresent()) { // whoever was first has removed it just as well
+            throw new Failure.Unavailable("the record " + change.key(), PAUSE_FIRST).asException();
+        }
+    }
+
+    @FunctionalInterface
+    private interface Work {
+        void run() throws InterruptedException;
+    }
+
+    private void work(TargetId target, Work work) {
+        workers.removeIf(Supervised::hasStopped);
+        workers.add(supervisor.start(new Controller() {
+            @Override
+            public String name() {
+                return "target-release";
+            }
+
+            @Override
+            public String subject() {
+                return target.value();
+            }
+
+            @Override
+            public boolean isLeaderOnly() {
+                return true;
+            }
+
+            @Override
+            public void run(Context context) throws InterruptedException {
+                if (!closed) {
+                    work.run();
+                }
+            }
+        }));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        unrecorded.keySet().forEach(this::tryRecordRemoval);
+        workers.forEach(Supervised::interrupt);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.trimtab.core.southbound.state;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Backend.Reading;
+import dev.trimtab.core.southbound.backend.ReportListener;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The systems behind an adapter, as it tells of them in {@code /trimtab-adapter:systems}. Not thread-safe.
+ *
+ * <p>More than {@value #SYSTEMS_MAX} are not told apart.
+ */
+public final class SystemsBehind implements ReportListener {
+    private static final String MODULE = "trimtab-adapter";
+    static final Path SYSTEMS = Path.parse("/" + MODULE + ":systems");
+
+    private static final Logger log = LoggerFactory.getLogger(SystemsBehind.class);
+    private static final int SYSTEMS_MAX = 1000;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<String, Map<String, String>> systems = new TreeMap<>();
+    private final Consumer<List<SystemHealth>> listener;
+
+    /** @param listener told of all of them after each change */
+    SystemsBehind(Consumer<List<SystemHealth>> listener) {
+        this.listener = listener;
+    }
+
+    /** Whether a backend with these modules is an adapter, which tells of its systems. */
+    public static boolean areToldWith(List<Backend.Module> modules) {
+        return modules.stream().anyMatch(module -> module.name().equals(MODULE));
+    }
+
+    @Override
+    public void told(List<Path> gone, List<Reading> news) {
+        gone.forEach(this::remove);
+        news.forEach(this::add);
+        listener.accept(systems.entrySet().stream()
+                .map(system -> SystemHealth.of(system.getKey(), system.getValue()))
+                .toList());
+    }
+
+    /** Nobody knows how the systems are now, so that none is in sync until the adapter tells again. */
+    @Override
+    public void ended(boolean refused) {
+        listener.accept(systems.keySet().stream()
+                .map(name -> new SystemHealth(
+                        name, SystemHealth.Status.WAITING, Map.of("reason", "the adapter does not tell any more")))
+                .toList());
+    }
+
+    private void remove(Path path) {
+        List<PathElement> elements = path.elements();
+        String name = elements.size() < 2 ? null : elements.get(1).keys().get("name");
+        if (name == null || name.equals(PathElement.ANY)) {
+            systems.clear();
+        } else if (elements.size() == 2) {
+            systems.remove(name);
+        } else if (systems.containsKey(name)) {
+            systems.get(name).remove(plain(elements.get(2).name()));
+        }
+    }
+
+    private void add(Reading reading) {
+        List<PathElement> elements = reading.path().elements();
+        String name = elements.size() < 2 ? null : elements.get(1).keys().get("name");
+        if (name == null) {
+            JsonNode json = json(reading.value());
+            JsonNode list = elements.isEmpty() ? member(json, "systems") : json;
+            (list.isArray() ? list : member(list, "system"))
+                    .forEach(entry -> put(member(entry, "name").asText(), entry));
+        } else if (elements.size() == 2) {
+            put(name, json(reading.value()));
+        } else if (reading.value() instanceof Value.Text(String text)) {
+            leaves(name).put(plain(elements.get(2).name()), text);
+        } else {
+            leaves(name)
+                    .put(plain(elements.get(2).name()), json(reading.value()).asText());
+        }
+    }
+
+    private void put(String name, JsonNode entry) {
+        Map<String, String> leaves = leaves(name);
+        leaves.clear();
+        entry.properties()
+                .forEach(
+                        leaf -> leaves.put(plain(leaf.getKey()), leaf.getValue().asText()));
+    }
+
+    private Map<String, String> leaves(String name) {
+        return systems.size() < SYSTEMS_MAX || systems.containsKey(name)
+                ? systems.computeIfAbsent(name, _ -> new TreeMap<>())
+                : new TreeMap<>();
+    }
+
+    private static JsonNode json(Value value) {
+        if (value instanceof Value.Json(byte[] text, boolean _)) {
+            try {
+                return JSON.readTree(new String(text, java.nio.charset.StandardCharsets.UTF_8));
+            } catch (JsonProcessingException e) {
+                log.atDebug().setCause(e).log("an adapter tells something that is no JSON");
+            }
+        }
+        return JSON.missingNode();
+    }
+
+    private static JsonNode member(JsonNode object, String name) {
+        JsonNode plain = object.path(name);
+        return plain.isMissingNode() ? object.path(MODULE + ":" + name) : plain;
+    }
+
+    private static String plain(String name) {
+        return name.substring(name.indexOf(':') + 1);
+    }
+}

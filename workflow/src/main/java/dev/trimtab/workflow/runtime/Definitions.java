@@ -1,0 +1,160 @@
+package dev.trimtab.workflow.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.Definition;
+import dev.trimtab.workflow.FaultyDefinitionException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The workflows that the target {@code system} has now. Thread-safe. */
+public final class Definitions {
+    private static final Logger log = LoggerFactory.getLogger(Definitions.class);
+    private static final Path ALL = Path.parse("/system/workflows/workflow[name=*][version=*]");
+    private static final Path HOSTS = Path.parse("/system/workflows/http-host");
+    private static final JsonWriter.Options PLAIN = new JsonWriter.Options(false, true, Content.CONFIG, 0);
+    private static final Comparator<Workflow> BY_VERSION = Comparator.comparing(
+            workflow -> Arrays.stream(workflow.version().split("\\."))
+                    .mapToInt(Integer::parseInt)
+                    .toArray(),
+            Arrays::compare);
+
+    private static final Revision NEVER = new Revision(Long.MAX_VALUE);
+
+    private final Targets targets;
+    private final ObjectMapper json = new ObjectMapper();
+    private volatile Known known = new Known(NEVER, List.of(), Set.of(), Map.of());
+
+    /** @param parsed by their texts, so that a change elsewhere in {@code system} costs little */
+    private record Known(
+            Revision revision, List<Workflow> workflows, Set<String> hosts, Map<String, Definition> parsed) {}
+
+    public Definitions(Targets targets) {
+        this.targets = targets;
+    }
+
+    /** By name, the newest version first. */
+    List<Workflow> all() {
+        return known().workflows();
+    }
+
+    /** Where workflows may send requests to. */
+    Set<String> httpHosts() {
+        return known().hosts();
+    }
+
+    private Known known() {
+        TargetView system = targets.require(TargetId.SYSTEM);
+        Known present = known;
+        if (!present.revision().equals(system.snapshot().revision())) {
+            present = read(system, present.parsed());
+            known = present;
+        }
+        return present;
+    }
+
+    private Known read(TargetView system, Map<String, Definition> before) {
+        Map<String, Definition> parsed = new HashMap<>();
+        var seen = new VisibleTarget(system, Visibility.ALL);
+        List<Workflow> workflows = seen.find(ALL, Content.CONFIG, false).stream()
+                .flatMap(match -> workflow(seen.json(match, PLAIN), before, parsed).stream())
+                .sorted(Comparator.comparing(Workflow::name).thenComparing(BY_VERSION.reversed()))
+                .toList();
+        return new Known(system.snapshot().revision(), workflows, hosts(seen), parsed);
+    }
+
+    private Set<String> hosts(VisibleTarget system) {
+        Set<String> hosts = new HashSet<>();
+        system.find(HOSTS, Content.CONFIG, false)
+                .forEach(match -> read(system.json(match, PLAIN))
+                        .forEach(host -> hosts.add(host.asText().toLowerCase(Locale.ROOT))));
+        return Set.copyOf(hosts);
+    }
+
+    private JsonNode read(byte[] text) {
+        try {
+            return json.readTree(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the configuration gives no JSON", e);
+        }
+    }
+
+    private Optional<Workflow> workflow(byte[] text, Map<String, Definition> before, Map<String, Definition> parsed) {
+        try {
+            JsonNode entry = read(text);
+            String yaml = entry.path("definition").asText();
+            Definition definition = before.get(yaml);
+            if (definition == null) {
+                definition = load(yaml);
+            }
+            parsed.put(yaml, definition);
+            Set<String> groups = new HashSet<>();
+            entry.path("group").forEach(group -> groups.add(group.asText()));
+            ObjectNode settings = json.createObjectNode();
+            entry.path("setting").forEach(one -> settings.set(one.path("name").asText(), one.path("value")));
+            return Optional.of(
+                    new Workflow(definition, entry.path("enabled").asBoolean(true), Set.copyOf(groups), settings));
+        } catch (FaultyDefinitionException e) {
+            log.atError().setCause(e).log("a workflow that was accepted can no longer be read");
+            return Optional.empty();
+        }
+    }
+
+    private static Definition load(String yaml) throws FaultyDefinitionException {
+        Definition definition = Definition.load(yaml);
+        definition
+                .warnings()
+                .forEach(warning -> log.atWarn()
+                        .addKeyValue("workflow", definition.name())
+                        .addKeyValue("version", definition.version())
+                        .addKeyValue("reason", warning)
+                        .log("a stored workflow has a mistake that would refuse a new one"));
+        return definition;
+    }
+
+    Optional<Workflow> find(String name, String version) {
+        return all().stream()
+                .filter(one -> one.name().equals(name) && one.version().equals(version))
+                .findFirst();
+    }
+
+    /** Of each workflow the newest version that can be started. */
+    List<Workflow> startable() {
+        Set<String> names = new HashSet<>();
+        return all().stream()
+                .filter(workflow -> workflow.enabled() && names.add(workflow.name()))
+                .toList();
+    }
+
+    Optional<Workflow> startable(String name) {
+        return startable().stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    Workflow require(String name, String version) {
+        return find(name, version)
+                .orElseThrow(() ->
+                        new Failure.NotFound("workflow " + name + " " + version + " does not exist").asException());
+    }
+}

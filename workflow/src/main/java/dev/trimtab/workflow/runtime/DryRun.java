@@ -1,0 +1,147 @@
+package dev.trimtab.workflow.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.Engine;
+import dev.trimtab.workflow.EventFilter;
+import dev.trimtab.workflow.ProblemException;
+import dev.trimtab.workflow.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A workflow that is played through without committing anything: later steps see what earlier ones would have changed. Used once. */
+final class DryRun {
+    private static final int EFFECTS_MAX = 1000;
+
+    private final WorkflowServices parts;
+    private final Workflow workflow;
+    private final Engine engine;
+    private final String by;
+    private final HttpCalls requests;
+    private final List<Operation> operations = new ArrayList<>();
+    private final List<Workflows.Planned> transactions = new ArrayList<>();
+    private final List<String> assumed = new ArrayList<>();
+    private @Nullable Preview preview;
+
+    DryRun(WorkflowServices parts, Workflow workflow, Engine engine, String by, HttpCalls requests) {
+        this.parts = parts;
+        this.workflow = workflow;
+        this.engine = engine;
+        this.by = by;
+        this.requests = requests;
+    }
+
+    Workflows.Plan play(JsonNode input) {
+        State state = engine.start(input);
+        for (int i = 0; i < EFFECTS_MAX && state.status() == State.Status.RUNNING; i++) {
+            Effect effect = Objects.requireNonNull(state.pending()).effect();
+            Instant now = parts.clock().instant();
+            try {
+                state = engine.answer(state, answer(effect), now);
+            } catch (FailureException e) {
+                state = engine.refuse(state, Problems.of(e.failure()), now);
+            } catch (ProblemException e) {
+                state = engine.refuse(state, e.problem(), now);
+            }
+        }
+        return new Workflows.Plan(transactions, assumed, state);
+    }
+
+    private Engine.Answer answer(Effect effect) throws ProblemException {
+        return switch (effect) {
+            case Effect.Read read -> Engine.Answer.of(Configurations.read(target(read.target()), read));
+            case Effect.Change change -> change(change);
+            case Effect.Condition condition -> {
+                assumed.add("'" + condition.query() + "' holds at " + condition.where());
+                EventFilter.Place last = condition.places().getLast();
+                var read = new Effect.Read(last.target(), last.path(), "all");
+                yield Engine.Answer.of(Configurations.read(target(last.target()), read));
+            }
+            case Effect.Outcome _ -> assume("the backends apply the change", "outcome", "applied");
+            case Effect.Approval approval -> assume(approval.group() + " approves: " + approval.question(), "by", by);
+            case Effect.Timer timer ->
+                assume("it waits until " + timer.until(), "at", timer.until().toString());
+            case Effect.Request request -> {
+                requests.requireAllowed(request);
+                assumed.add(request.method() + " " + request.uri() + " succeeds without an answer");
+                yield Engine.Answer.of(NullNode.getInstance());
+            }
+            case Effect.Child child -> {
+                assumed.add("workflow " + child.workflow() + " succeeds without an output");
+                yield Engine.Answer.of(NullNode.getInstance());
+            }
+            case Effect.News _ -> {
+                assumed.add("an event comes that says nothing");
+                yield Engine.Answer.of(JsonNodeFactory.instance.arrayNode());
+            }
+        };
+    }
+
+    private Engine.Answer assume(String what, String name, String value) {
+        assumed.add(what);
+        return Engine.Answer.of(JsonNodeFactory.instance.objectNode().put(name, value));
+    }
+
+    private VisibleTarget target(String name) {
+        TargetId target = Configurations.target(name);
+        Principal principal = workflow.principal();
+        Optional<TargetSnapshot> changed =
+                preview == null ? null : preview.targets().get(target);
+        return changed == null
+                ? parts.reads().read(principal, Action.READ, target)
+                : changed.flatMap(snapshot -> parts.reads().with(principal, snapshot))
+                        .orElseThrow(() -> dev.trimtab.core.target.Targets.notFound(target));
+    }
+
+    private Engine.Answer change(Effect.Change change) {
+        if (change.undone() != 0) {
+            assumed.add("transaction " + change.undone() + " is undone");
+            return planned(change);
+        }
+        int before = operations.size();
+        operations.addAll(Configurations.operations(change));
+        Preview next =
+                parts.transactions().preview(new Command(workflow.principal(), operations, "", "", Map.of(), true));
+        List<Mistake> mistakes =
+                Stream.concat(next.refused().stream(), next.broken().stream()).toList();
+        if (!mistakes.isEmpty()) {
+            operations.subList(before, operations.size()).clear();
+            throw new MistakesException(mistakes);
+        }
+        boolean isSame = next.changes().equals(preview == null ? Map.of() : preview.changes());
+        preview = next;
+        if (isSame) {
+            JsonNode none =
+                    JsonNodeFactory.instance.objectNode().putNull("transaction").put("changed", false);
+            return new Engine.Answer(none, State.Result.UNCHANGED, 0, "");
+        }
+        return planned(change);
+    }
+
+    private Engine.Answer planned(Effect.Change change) {
+        transactions.add(new Workflows.Planned(change.comment(), change.operations()));
+        return Engine.Answer.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("transaction", transactions.size())
+                .put("changed", true));
+    }
+}

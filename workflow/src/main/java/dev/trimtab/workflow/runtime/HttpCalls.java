@@ -1,0 +1,185 @@
+package dev.trimtab.workflow.runtime;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.JsonSize;
+import dev.trimtab.workflow.Problem;
+import dev.trimtab.workflow.ProblemException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Calls other systems over HTTP: only those that {@code /system/workflows/http-host} names, so that nobody reaches what only the server can
+ * reach by writing or starting a workflow. Thread-safe.
+ */
+final class HttpCalls implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int BYTES_MAX = 128 << 10;
+
+    /** The request is sent again after the next start. */
+    private static final Failure STOPS = new Failure.Unavailable("the server", Duration.ofSeconds(1));
+
+    private final Supplier<Set<String>> hosts;
+    private final ObjectMapper json = new ObjectMapper();
+    private final HttpClient client = HttpClient.newBuilder()
+            .connectTimeout(Duration.ofSeconds(10))
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .build();
+    private volatile boolean closed;
+
+    /** @param hosts that may be called, such as {@code example.org} or {@code 10.0.0.7:8080} */
+    HttpCalls(Supplier<Set<String>> hosts) {
+        this.hosts = hosts;
+    }
+
+    /**
+     * Sends a request and waits for the answer.
+     *
+     * @param key tells the other system that it was sent before, if it is sent again
+     * @throws ProblemException for an answer that is no success, if there is none, and for a host that may not be called
+     */
+    JsonNode send(Effect.Request request, String key) throws ProblemException {
+        requireAllowed(request);
+        CompletableFuture<HttpResponse<byte[]>> answer =
+                client.sendAsync(http(request, key), BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX));
+        try {
+            HttpResponse<byte[]> response = answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            if (response.statusCode() >= 300) {
+                throw failed(
+                        response.statusCode(),
+                        request,
+                        "the answer is " + response.statusCode() + ": " + text(response.body()));
+            }
+            return answer(request, response, response.body());
+        } catch (TimeoutException _) {
+            answer.cancel(true);
+            throw failed(504, request, "the answer took longer than " + TIMEOUT.toSeconds() + " s");
+        } catch (ExecutionException e) {
+            if (closed) {
+                throw STOPS.asException();
+            }
+            throw failed(503, request, "there is no answer of at most " + BYTES_MAX + " bytes: " + e.getCause());
+        } catch (InterruptedException _) {
+            answer.cancel(true);
+            Thread.currentThread().interrupt();
+            throw STOPS.asException();
+        }
+    }
+
+    /** @throws ProblemException if its host may not be called */
+    void requireAllowed(Effect.Request request) throws ProblemException {
+        URI uri = uri(request);
+        String host = String.valueOf(uri.getHost()).toLowerCase(Locale.ROOT);
+        int usual = "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
+        int port = uri.getPort() == -1 ? usual : uri.getPort();
+        Set<String> allowed = hosts.get();
+        if (!allowed.contains(host + ":" + port) && !(port == usual && allowed.contains(host))) {
+            String named = port == usual ? host : host + ":" + port;
+            throw new ProblemException(Problem.standard(
+                    "authorization",
+                    403,
+                    "workflows may not call " + named
+                            + "; an administrator can add it to /system/workflows/http-host"));
+        }
+    }
+
+    private static URI uri(Effect.Request request) throws ProblemException {
+        try {
+            return URI.create(request.uri());
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Problem.standard("configuration", 400, "this is no request: " + e.getMessage()));
+        }
+    }
+
+    private static ProblemException failed(int status, Effect.Request request, String reason) {
+        return new ProblemException(
+                Problem.standard("communication", status, request.method() + " " + request.uri() + ": " + reason));
+    }
+
+    private HttpRequest http(Effect.Request request, String key) throws ProblemException {
+        try {
+            JsonNode body = request.body();
+            HttpRequest.Builder http = HttpRequest.newBuilder(uri(request))
+                    .method(
+                            request.method(),
+                            body == null || body.isNull()
+                                    ? BodyPublishers.noBody()
+                                    : BodyPublishers.ofString(body.isTextual() ? body.textValue() : body.toString()))
+                    .setHeader("Idempotency-Key", key);
+            if (body != null && !body.isTextual()) {
+                http.setHeader("Content-Type", "application/json");
+            }
+            request.headers()
+                    .properties()
+                    .forEach(one -> http.setHeader(one.getKey(), one.getValue().asText()));
+            return http.build();
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Problem.standard("configuration", 400, "this is no request: " + e.getMessage()));
+        }
+    }
+
+    private JsonNode answer(Effect.Request request, HttpResponse<?> response, byte[] body) throws ProblemException {
+        if (request.output().equals("raw")) {
+            return TextNode.valueOf(Base64.getEncoder().encodeToString(body));
+        }
+        JsonNode content = content(body);
+        Optional<String> excess = JsonSize.excess(content, Integer.MAX_VALUE);
+        if (excess.isPresent()) {
+            throw failed(502, request, "the answer has " + excess.get() + "; 'output: raw' takes it as bytes");
+        }
+        if (!request.output().equals("response")) {
+            return content;
+        }
+        ObjectNode headers = json.createObjectNode();
+        response.headers().map().forEach((name, values) -> headers.put(name, String.join(", ", values)));
+        ObjectNode whole = json.createObjectNode().put("statusCode", response.statusCode());
+        whole.putObject("request")
+                .put("method", request.method())
+                .put("uri", request.uri())
+                .set("headers", request.headers());
+        whole.set("headers", headers);
+        return whole.set("content", content);
+    }
+
+    private JsonNode content(byte[] body) {
+        try {
+            JsonNode node = json.readTree(body);
+            return node.isMissingNode() ? json.nullNode() : node;
+        } catch (JsonProcessingException _) {
+            return TextNode.valueOf(text(body));
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        }
+    }
+
+    private static String text(byte[] body) {
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        client.shutdownNow();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.trimtab.workflow.runtime;
+
+import dev.trimtab.workflow.Dialect;
+import dev.trimtab.workflow.State;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a workflow. Immutable.
+ *
+ * @param by who started it, and on whose behalf it acts
+ * @param key names the object that it is about; empty if it has none
+ * @param started when
+ * @param ended when; null while it runs or has failed
+ * @param parent instance that waits for this one; null for none
+ * @param heard newest transaction that it need not be told of any more
+ * @param keepsKey whether no other one is started for the same object after its end, until what started it is over
+ * @param dialect that it began with, and keeps
+ * @param cause what has led to it
+ */
+public record Instance(
+        String id,
+        String workflow,
+        String version,
+        String by,
+        String key,
+        Instant started,
+        @Nullable Instant ended,
+        @Nullable String parent,
+        long heard,
+        boolean keepsKey,
+        State state,
+        Dialect dialect,
+        Cause cause) {
+
+    public Instance { // a record of data format 2 has neither
+        dialect = Objects.requireNonNullElse(dialect, Dialect.ORIGINAL);
+        cause = Objects.requireNonNullElse(cause, Cause.by(by));
+    }
+
+    Instance with(State next, Instant now) {
+        return new Instance(
+                id,
+                workflow,
+                version,
+                by,
+                key,
+                started,
+                next.status().isEnd() ? now : null,
+                parent,
+                heard,
+                keepsKey,
+                next,
+                dialect,
+                cause);
+    }
+
+    Instance heard(long transaction) {
+        return new Instance(
+                id, workflow, version, by, key, started, ended, parent, transaction, keepsKey, state, dialect, cause);
+    }
+
+    /** The same, started by something that backends report about an object. */
+    Instance about(String object, boolean keeps) {
+        return new Instance(
+                id, workflow, version, by, object, started, ended, parent, heard, keeps, state, dialect, cause);
+    }
+
+    /** The id of the instance that a step of another one starts. */
+    static String child(String parent, State.Pending step) {
+        return parent + "." + step.number();
+    }
+}

@@ -1,0 +1,494 @@
+package dev.trimtab.workflow.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.Engine;
+import dev.trimtab.workflow.EventFilter;
+import dev.trimtab.workflow.Problem;
+import dev.trimtab.workflow.ProblemException;
+import dev.trimtab.workflow.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One instance, taken as far as it can go now. Used once, by one thread, while nobody else changes the instance. */
+final class InstanceExecutor {
+    private static final int COMMENT_MAX = 900;
+    /** How long an instance lets others go first. */
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    private final WorkflowServices parts;
+    private final Instances instances;
+    private final Runner runner;
+    private final Workflow workflow;
+    private final Engine engine;
+    private Instances.Kept kept;
+    /** Where the instance stands; ahead of what is kept while it only reads. */
+    private State state;
+    /** If it begins to wait for an event, it is for one after this transaction: what it has read before may be older. */
+    private long known;
+
+    InstanceExecutor(
+            WorkflowServices parts, Instances instances, Runner runner, Workflow workflow, Instances.Kept kept) {
+        this.parts = parts;
+        this.instances = instances;
+        this.runner = runner;
+        this.workflow = workflow;
+        this.kept = kept;
+        this.state = kept.instance().state();
+        this.engine = engine(workflow, kept.instance());
+        this.known = parts.transactions().shown();
+    }
+
+    static Engine engine(Workflow workflow, Instance instance) {
+        return new Engine(
+                workflow.definition().in(instance.dialect()),
+                new Engine.Facts(instance.id(), instance.started(), instance.by(), workflow.settings()));
+    }
+
+    private Instant now() {
+        return parts.clock().instant();
+    }
+
+    /** Somebody's decision. */
+    interface Decision {
+        State of(Engine engine, State state, Instant now);
+    }
+
+    /** Does it; false if the instance was changed by another server meanwhile. */
+    boolean steer(Decision decision) {
+        State.Pending pending = state.pending();
+        State next = decision.of(engine, state, now());
+        if (next.undoing()
+                && !state.undoing()
+                && pending != null
+                && pending.made()
+                && pending.effect() instanceof Effect.Change) {
+            // The change is committed and its answer was never noted, as after a crash. It has to be undone too.
+            next = decision.of(engine, answer(engine.retry(state, now()), earlier(pending)), now());
+        }
+        state = next;
+        return save();
+    }
+
+    /**
+     * Goes on until the instance has to wait, has failed or has ended.
+     *
+     * @throws FailureException if the store is away; it may be tried again
+     */
+    void run() {
+        runner.release(kept).ifPresent(answer -> {
+            state = answer.state();
+            known = answer.known();
+            saveAnswer();
+        });
+        while (state.status() == State.Status.RUNNING) {
+            Effect effect = Objects.requireNonNull(state.pending()).effect();
+            long before = parts.transactions().shown();
+            State next = attempt(state.pending());
+            if (next == null) {
+                break;
+            }
+            state = next;
+            known = switch (effect) {
+                case Effect.Read _ -> before;
+                case Effect.Change _ ->
+                    state.steps().stream().mapToLong(State.Step::transaction).reduce(before, Math::max);
+                default -> parts.transactions().shown();
+            };
+            if (effect instanceof Effect.Request) {
+                saveAnswer();
+            }
+        }
+        if (!save()) {
+            runner.wake(kept.instance().id()); // it goes on from where it stands
+        } else if (kept.instance().ended() != null && kept.instance().parent() != null) {
+            runner.wake(kept.instance().parent());
+        }
+    }
+
+    /** An answer is kept at once: what comes next may have to be tried again, and the other system should not be asked again for that. */
+    private void saveAnswer() {
+        try {
+            save();
+        } catch (FailureException e) {
+            runner.hold(kept.instance().id(), new Runner.Answered(kept.record().version(), state, known));
+            throw e;
+        }
+    }
+
+    /** Goes on with the first event of a transaction that it waits for; false if there is none. */
+    boolean hear(long transaction, Changes.Events events) {
+        var wanted = (Effect.News) Objects.requireNonNull(state.pending()).effect();
+        for (int i = 0; i < wanted.places().size(); i++) {
+            for (JsonNode event : events.at(wanted.places().get(i), workflow)) {
+                if (engine.accepts(state, i, event)) {
+                    JsonNode answer = JsonNodeFactory.instance.arrayNode().add(event);
+                    state = engine.answer(state, Engine.Answer.of(answer), now());
+                    Instances.Encoded next =
+                            instances.encode(kept.instance().with(state, now()).heard(transaction));
+                    instances.excess(kept, next).ifPresent(reason -> {
+                        throw new Failure.Malformed(Path.ROOT, reason).asException();
+                    });
+                    return instances.commit(instances.replacement(kept, next));
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Keeps where the instance stands; false if somebody else has changed it, and then it stands as they have left it. */
+    private boolean save() {
+        Instance before = kept.instance();
+        if (state.equals(before.state())) {
+            return true;
+        }
+        Instance next = before.with(state, now());
+        if (state.pending() != null && state.pending().effect() instanceof Effect.News) {
+            next = next.heard(Math.max(before.heard(), known));
+        }
+        Instances.Encoded encoded = instances.encode(next);
+        Optional<String> excess = instances.excess(kept, encoded);
+        if (excess.isPresent()) {
+            Problem problem = Problem.standard("runtime", 507, excess.get());
+            state = refuse(before.state(), problem);
+            encoded = encode(state);
+        }
+        runner.crashes().survived(before.id());
+        boolean isSaved = instances.commit(instances.replacement(kept, encoded));
+        kept = instances.find(before.id()).orElse(kept);
+        if (!isSaved) {
+            state = kept.instance().state();
+        }
+        return isSaved;
+    }
+
+    private Instances.Encoded encode(State next) {
+        return instances.encode(kept.instance().with(next, now()));
+    }
+
+    /** Fails the next step. A change that is committed has not failed: it is not made again, and it can be undone. */
+    private State refuse(State from, Problem problem) {
+        State.Pending pending = from.pending();
+        if (pending == null || !pending.made() || !(pending.effect() instanceof Effect.Change)) {
+            return engine.refuse(from, problem, now());
+        }
+        State after = answer(from, earlier(pending));
+        return after.pending() == null ? after : engine.refuse(after, problem, now());
+    }
+
+    /** The state after what is pending; null if it has to be waited for. */
+    private @Nullable State attempt(State.Pending pending) {
+        if (!pending.made() && runner.shouldPause(kept.instance().id())) {
+            return sleep(now().plus(PAUSE));
+        }
+        try {
+            return switch (pending.effect()) {
+                case Effect.Read read -> engine.answer(state, Engine.Answer.of(read(read)), now());
+                case Effect.Change change -> change(pending, change);
+                case Effect.Outcome outcome -> outcome(outcome);
+                case Effect.Condition condition -> condition(condition);
+                case Effect.Request request -> request(pending, request);
+                case Effect.Child child -> child(pending, child);
+                case Effect.Timer timer ->
+                    isOver(timer.until())
+                            ? engine.answer(state, Engine.Answer.of(NullNode.getInstance()), now())
+                            : sleep(timer.until());
+                case Effect.Approval approval ->
+                    expect(approval.until(), "nobody of " + approval.group() + " answered in time");
+                case Effect.News news -> {
+                    news.places().forEach(place -> Configurations.path(place.path()));
+                    Instance instance = kept.instance();
+                    runner.listeners()
+                            .add(
+                                    instance.id(),
+                                    news.places(),
+                                    state.equals(instance.state()) ? instance.heard() : known);
+                    yield expect(news.until(), "no such event came in time");
+                }
+            };
+        } catch (FailureException e) {
+            if (Problems.isPassing(e.failure())) {
+                throw e;
+            }
+            return engine.refuse(state, Problems.of(e.failure()), now());
+        } catch (ProblemException e) {
+            return engine.refuse(state, e.problem(), now());
+        }
+    }
+
+    private boolean isOver(Instant until) {
+        return !now().isBefore(until);
+    }
+
+    private @Nullable State sleep(Instant until) {
+        runner.wakeAt(kept.instance().id(), until);
+        return null;
+    }
+
+    private @Nullable State expect(Instant until, String otherwise) {
+        return isOver(until) ? engine.refuse(state, Problem.timeout(otherwise), now()) : sleep(until);
+    }
+
+    private JsonNode read(Effect.Read read) {
+        Principal principal = workflow.principal();
+        return Configurations.read(
+                parts.reads().read(principal, Action.READ, Configurations.target(read.target())), read);
+    }
+
+    /** The transaction and the state in which it is made are one entry of the log. */
+    private @Nullable State change(State.Pending pending, Effect.Change change) throws ProblemException {
+        if (pending.made()) {
+            return answer(state, earlier(pending));
+        }
+        Instances.Encoded made = encode(Engine.made(state));
+        requireRoom(made, answer(state, Long.MAX_VALUE));
+        runner.crashes().survived(kept.instance().id());
+        try {
+            CommitResult result = parts.transactions().commit(command(pending, change, made));
+            kept = instances.find(made).orElseThrow();
+            // If the transaction was made by an earlier attempt, the instance may be further already.
+            return made.isIn(kept.record())
+                    ? answer(state, result.index())
+                    : kept.instance().state();
+        } catch (FailureException e) {
+            // If the record has moved on, an earlier attempt whose answer was lost, or another server, has made the
+            // step.
+            Instances.Kept present = instances.find(made).orElseThrow(() -> e);
+            if (present.record().version() != kept.record().version()) {
+                kept = present;
+                return kept.instance().state();
+            }
+            if (change.undone() != 0 && e.failure() instanceof Failure.Conflict) {
+                return sleep(now().plus(PAUSE)); // a target has changed just now, perhaps elsewhere
+            }
+            throw e;
+        }
+    }
+
+    /** No change is made that the instance could not remember afterwards. */
+    private void requireRoom(Instances.Encoded made, State after) throws ProblemException {
+        Optional<String> excess = instances.excess(kept, made, kept.instance().with(after, now()));
+        if (excess.isPresent()) {
+            throw new ProblemException(Problem.standard("runtime", 507, excess.get()));
+        }
+    }
+
+    private Command command(State.Pending pending, Effect.Change change, Instances.Encoded made) {
+        Principal principal = workflow.principal();
+        String comment = comment(change.comment());
+        Command wanted = change.undone() == 0
+                ? new Command(
+                        principal,
+                        Configurations.operations(change),
+                        comment,
+                        "",
+                        Configurations.revisions(change.revisions()),
+                        false)
+                : parts.transactions().undoing(new RollbackCommand(principal, change.undone(), comment, "", false));
+        return new Command(
+                principal,
+                wanted.operations(),
+                comment,
+                key(pending),
+                wanted.expected(),
+                false,
+                instances.replacement(kept, made));
+    }
+
+    /** The id of the instance whose step has an idempotency key. */
+    static String instanceOf(String key) {
+        return key.substring(0, Math.max(0, key.lastIndexOf('/')));
+    }
+
+    /** The idempotency key of a step. */
+    private String key(State.Pending pending) {
+        return kept.instance().id() + "/" + pending.number();
+    }
+
+    /** The transaction that a step has made; 0 if it had nothing to do. */
+    private long earlier(State.Pending pending) {
+        return parts.transactions()
+                .earlier(workflow.principal(), key(pending))
+                .map(CommitResult::index)
+                .orElse(0L);
+    }
+
+    private State answer(State from, long transaction) {
+        JsonNode value = JsonNodeFactory.instance
+                .objectNode()
+                .put("transaction", transaction == 0 ? null : transaction)
+                .put("changed", transaction != 0);
+        return engine.answer(
+                from,
+                transaction == 0
+                        ? new Engine.Answer(value, State.Result.UNCHANGED, 0, "everything was so already")
+                        : new Engine.Answer(value, State.Result.DONE, transaction, ""),
+                now());
+    }
+
+    /** What the history says: why, and on whose behalf. */
+    private String comment(String why) {
+        String reason = why.isEmpty() ? workflow.definition().title() : why;
+        Instance instance = kept.instance();
+        return reason.substring(0, Math.min(reason.length(), COMMENT_MAX)) + " (" + instance.workflow() + " "
+                + instance.id() + " for " + instance.by() + ")";
+    }
+
+    private @Nullable State outcome(Effect.Outcome outcome) {
+        if (outcome.transaction() == 0) {
+            JsonNode none = JsonNodeFactory.instance.objectNode().put("outcome", "none");
+            return engine.answer(
+                    state, new Engine.Answer(none, State.Result.UNCHANGED, 0, "there is no transaction"), now());
+        }
+        runner.watch(kept.instance().id(), Outcomes.present(outcome.transaction(), parts));
+        Optional<Problem> refusal = Outcomes.refusal(outcome.transaction(), parts);
+        if (refusal.isPresent()) {
+            return engine.refuse(state, refusal.get(), now());
+        }
+        List<String> missing = Outcomes.missing(outcome.transaction(), parts);
+        if (missing.isEmpty()) {
+            boolean isApplied = Outcomes.concernsBackends(outcome.transaction(), parts);
+            String word = Outcomes.isSuperseded(outcome.transaction(), parts) ? "superseded" : "applied";
+            JsonNode value = JsonNodeFactory.instance.objectNode().put("outcome", isApplied ? word : "none");
+            return engine.answer(
+                    state,
+                    isApplied
+                            ? Engine.Answer.of(value)
+                            : new Engine.Answer(value, State.Result.UNCHANGED, 0, "no target of it has a backend"),
+                    now());
+        }
+        return expect(
+                outcome.until(),
+                "the backends of " + String.join(", ", missing) + " did not confirm transaction "
+                        + outcome.transaction() + " in time");
+    }
+
+    private @Nullable State condition(Effect.Condition condition) throws ProblemException {
+        List<TargetId> targets = condition.places().stream()
+                .map(place -> Configurations.target(place.target()))
+                .distinct()
+                .toList();
+        runner.watch(
+                kept.instance().id(),
+                () -> targets.stream().map(parts.targets()::find).toList());
+        Finding found = find(condition);
+        Instant since = condition.since();
+        if (!found.holds() && since != null) {
+            state = Engine.since(state, null);
+        } else if (found.holds()) {
+            if (since == null) {
+                since = now();
+                state = Engine.since(state, since);
+            }
+            Instant steady = since.plus(condition.steady());
+            if (isOver(steady)) {
+                JsonNode value = JsonNodeFactory.instance.objectNode().set("value", found.value());
+                return engine.answer(state, Engine.Answer.of(value), now());
+            }
+            runner.wakeAt(kept.instance().id(), steady);
+        }
+        return expect(
+                condition.until(),
+                "'" + condition.query() + "' did not hold at " + found.where()
+                        + (condition.steady().equals(Duration.ZERO) ? "" : " for " + condition.steady()) + " in time");
+    }
+
+    /**
+     * How a condition stands.
+     *
+     * @param where the first place at which it does not hold; otherwise all of them
+     * @param value at the last place that was looked at
+     */
+    private record Finding(boolean holds, String where, JsonNode value) {}
+
+    private Finding find(Effect.Condition condition) throws ProblemException {
+        JsonNode value = NullNode.getInstance();
+        for (EventFilter.Place place : condition.places()) {
+            VisibleTarget seen =
+                    parts.reads().read(workflow.principal(), Action.READ, Configurations.target(place.target()));
+            value = Configurations.value(seen, Configurations.path(place.path()), Content.ALL);
+            if (!engine.holds(state, place, value)) {
+                return new Finding(false, place.path() + " of " + place.target(), value);
+            }
+        }
+        return new Finding(true, condition.where(), value);
+    }
+
+    /** Noted before it is sent, so that it has the same idempotency key if it is sent again. */
+    private State request(State.Pending pending, Effect.Request request) throws ProblemException {
+        State noted = state;
+        save();
+        if (!state.equals(noted)) {
+            return state; // it has grown too large to be kept, or somebody else has changed it
+        }
+        return engine.answer(state, Engine.Answer.of(runner.requests().send(request, key(pending))), now());
+    }
+
+    private @Nullable State child(State.Pending pending, Effect.Child child) throws ProblemException {
+        String id = Instance.child(kept.instance().id(), pending);
+        if (!pending.made()) {
+            Instance begun = runner.create(
+                    new Runner.Start(
+                            id,
+                            child.workflow(),
+                            child.version(),
+                            kept.instance().by(),
+                            child.input(),
+                            Cause.of(kept.instance())),
+                    workflow,
+                    child.await() ? kept.instance().id() : null);
+            List<RecordChange> changes = new ArrayList<>(instances.creation(begun));
+            state = Engine.made(state);
+            changes.addAll(instances.replacement(kept, encode(state)));
+            runner.crashes().survived(kept.instance().id());
+            if (!runner.begin(id, changes)) {
+                Instances.Kept present = instances.find(kept.instance().id()).orElse(kept);
+                if (present.record().version() != kept.record().version()) { // an earlier attempt was answered late
+                    kept = present;
+                    return kept.instance().state();
+                }
+                throw new ProblemException(Problem.standard(
+                        "runtime", 409, "an instance of " + child.workflow() + " is about the same object already"));
+            }
+            kept = instances.find(kept.instance().id()).orElseThrow();
+        }
+        if (!child.await()) {
+            return engine.answer(
+                    state,
+                    Engine.Answer.of(JsonNodeFactory.instance.objectNode().put("instance", id)),
+                    now());
+        }
+        State end = instances.find(id).map(one -> one.instance().state()).orElse(null);
+        if (end == null || end.status() == State.Status.COMPLETED) {
+            return engine.answer(state, Engine.Answer.of(end == null ? NullNode.getInstance() : end.data()), now());
+        }
+        return end.status().isEnd()
+                ? engine.refuse(
+                        state,
+                        Problem.standard(
+                                "runtime",
+                                500,
+                                "workflow " + child.workflow() + " (" + id + ") was ended: " + end.problem()),
+                        now())
+                : null;
+    }
+}
