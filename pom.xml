@@ -24,6 +24,7 @@
     <module>model-plugins/aether-2.0</module>
     <module>model-plugins/aether-2.1</module>
     <module>model-plugins/provisioning</module>
+    <module>model-plugins/lifecycle</module>
     <module>server/engine</module>
     <module>server/core</module>
     <module>api-gen</module>
@@ -77,6 +78,7 @@
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.35.1</protobuf.version>
+    <semver4j.version>6.0.0</semver4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <serverlessworkflow.version>7.13.4.Final</serverlessworkflow.version>
     <snakeyaml.version>2.5</snakeyaml.version>
@@ -210,6 +212,16 @@
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-provisioning</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-lifecycle</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.semver4j</groupId>
+        <artifactId>semver4j</artifactId>
+        <version>${semver4j.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.trimtab</groupId>

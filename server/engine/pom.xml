@@ -113,6 +113,13 @@
           <include>*.yang</include>
         </includes>
       </resource>
+      <resource>
+        <directory>${project.basedir}/../../yang/extensions/1.0.0</directory>
+        <targetPath>yang/extensions/1.0.0</targetPath>
+        <includes>
+          <include>*.yang</include>
+        </includes>
+      </resource>
     </resources>
   </build>
 </project>

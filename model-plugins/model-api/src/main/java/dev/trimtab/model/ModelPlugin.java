@@ -1,6 +1,7 @@
 package dev.trimtab.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -33,6 +34,21 @@ public interface ModelPlugin {
      */
     default List<Violation> validate(TargetId target, List<ChangedNode> changed) {
         return List.of();
+    }
+
+    /**
+     * What else {@link #validate(TargetId, ValidatedChange)} needs to see. If a change touches a node of a key, which is one of {@link
+     * #validatedPaths}, the plugin also gets every instance of the key's paths. Such a change costs what those instances do.
+     *
+     * @return the same answer at each call; empty for none
+     */
+    default Map<Path, Set<Path>> contextPaths() {
+        return Map.of();
+    }
+
+    /** As {@link #validate(TargetId, List)}, for a plugin that needs more than the changed nodes. The server calls this one. */
+    default List<Violation> validate(TargetId target, ValidatedChange change) {
+        return validate(target, change.changed());
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.XPathExtension;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.proto.plugin.v1.ModuleFeatures;
+import dev.trimtab.proto.plugin.v1.ValidationContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,14 @@ final class DescriptionCodec {
                 .addAllPreferredModules(description.preferredModules())
                 .addAllValidatedPaths(
                         plugin.validatedPaths().stream().map(Path::toString).toList())
+                .addAllValidationContexts(plugin.contextPaths().entrySet().stream()
+                        .map(context -> ValidationContext.newBuilder()
+                                .setValidatedPath(context.getKey().toString())
+                                .addAllContextPaths(context.getValue().stream()
+                                        .map(Path::toString)
+                                        .toList())
+                                .build())
+                        .toList())
                 .addAllPickedPaths(
                         plugin.pickedPaths().stream().map(Path::toString).toList())
                 .build();
@@ -71,8 +80,17 @@ final class DescriptionCodec {
                 features(description.getFeaturesList()),
                 extensions,
                 Set.copyOf(description.getPreferredModulesList()));
+        Map<Path, Set<Path>> contexts = new HashMap<>();
+        description
+                .getValidationContextsList()
+                .forEach(context ->
+                        contexts.put(Path.parse(context.getValidatedPath()), paths(context.getContextPathsList())));
         return new PluginDescription(
-                model, paths(description.getValidatedPathsList()), paths(description.getPickedPathsList()), List.of());
+                model,
+                paths(description.getValidatedPathsList()),
+                paths(description.getPickedPathsList()),
+                List.of(),
+                contexts);
     }
 
     private static Set<Path> paths(List<String> texts) {

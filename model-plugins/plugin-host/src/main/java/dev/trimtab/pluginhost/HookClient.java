@@ -4,6 +4,7 @@ import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import dev.trimtab.proto.plugin.v1.ModelPluginGrpc;
 import dev.trimtab.proto.plugin.v1.ModelPluginGrpc.ModelPluginBlockingStub;
@@ -15,6 +16,7 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -42,8 +44,14 @@ public record HookClient(Duration deadline, int answerBytesMax) {
      * @throws PluginException for a plugin that does not answer in time, fails, or gives an answer that is wrong or beyond a bound
      */
     public List<Violation> validate(Channel channel, TargetId target, List<ChangedNode> changed) {
-        var request = ValidateRequest.newBuilder().setTarget(target.value());
-        changed.forEach(node -> request.addChanged(HookCodec.encode(node)));
+        return validate(channel, target, new ValidatedChange(changed, Map.of(), false));
+    }
+
+    /** As {@link #validate(Channel, TargetId, List)}, with the context that the plugin asked for. */
+    public List<Violation> validate(Channel channel, TargetId target, ValidatedChange change) {
+        var request = ValidateRequest.newBuilder().setTarget(target.value()).setUndo(change.isUndo());
+        change.changed().forEach(node -> request.addChanged(HookCodec.encode(node)));
+        change.context().forEach((path, json) -> request.putContext(path.toString(), json));
         ValidateResponse response = call(channel, "validate", stub -> stub.validate(request.build()));
         Answers.requireAtMost(answerBytesMax, response.getSerializedSize(), "hook validate answered with", "bytes");
         Answers.requireAtMost(

@@ -3,6 +3,7 @@ package dev.trimtab.pluginhost;
 import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.proto.plugin.v1.DescribeRequest;
 import dev.trimtab.proto.plugin.v1.ModelDescription;
 import dev.trimtab.proto.plugin.v1.ModelPluginGrpc;
@@ -12,7 +13,9 @@ import dev.trimtab.proto.plugin.v1.PickedValue;
 import dev.trimtab.proto.plugin.v1.ValidateRequest;
 import dev.trimtab.proto.plugin.v1.ValidateResponse;
 import io.grpc.stub.StreamObserver;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A {@link ModelPlugin} as a gRPC service. */
 public final class ModelPluginService extends ModelPluginGrpc.ModelPluginImplBase {
@@ -27,7 +30,11 @@ public final class ModelPluginService extends ModelPluginGrpc.ModelPluginImplBas
         PluginCalls.answer(
                 responses,
                 () -> DescriptionCodec.encode(new PluginDescription(
-                        plugin.describe(), plugin.validatedPaths(), plugin.pickedPaths(), List.of())));
+                        plugin.describe(),
+                        plugin.validatedPaths(),
+                        plugin.pickedPaths(),
+                        List.of(),
+                        plugin.contextPaths())));
     }
 
     @Override
@@ -35,8 +42,10 @@ public final class ModelPluginService extends ModelPluginGrpc.ModelPluginImplBas
         PluginCalls.answer(responses, () -> {
             var changed =
                     request.getChangedList().stream().map(HookCodec::decode).toList();
+            Map<Path, String> context = new HashMap<>();
+            request.getContextMap().forEach((path, json) -> context.put(Path.parse(path), json));
             var response = ValidateResponse.newBuilder();
-            plugin.validate(new TargetId(request.getTarget()), changed)
+            plugin.validate(new TargetId(request.getTarget()), new ValidatedChange(changed, context, request.getUndo()))
                     .forEach(violation -> response.addViolations(HookCodec.encode(violation)));
             return response.build();
         });

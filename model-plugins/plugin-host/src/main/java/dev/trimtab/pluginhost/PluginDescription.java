@@ -4,6 +4,7 @@ import dev.trimtab.model.Migration;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -12,16 +13,28 @@ import java.util.Set;
  * @param validatedPaths schema paths of the nodes that it validates; empty for none
  * @param pickedPaths schema paths of the leaves that it knows values for; empty for none
  * @param migrations what it brings; their code runs in the plugin and throws {@link PluginException} when it fails
+ * @param contextPaths what else it needs to see, by validated path
  */
 public record PluginDescription(
-        ModelDescription model, Set<Path> validatedPaths, Set<Path> pickedPaths, List<Migration> migrations) {
+        ModelDescription model,
+        Set<Path> validatedPaths,
+        Set<Path> pickedPaths,
+        List<Migration> migrations,
+        Map<Path, Set<Path>> contextPaths) {
     public PluginDescription {
         validatedPaths = Set.copyOf(validatedPaths);
         pickedPaths = Set.copyOf(pickedPaths);
         migrations = List.copyOf(migrations);
+        contextPaths = Map.copyOf(contextPaths);
+    }
+
+    /** A plugin that needs to see only the changed nodes. */
+    public PluginDescription(
+            ModelDescription model, Set<Path> validatedPaths, Set<Path> pickedPaths, List<Migration> migrations) {
+        this(model, validatedPaths, pickedPaths, migrations, Map.of());
     }
 
     PluginDescription with(List<Migration> others) {
-        return new PluginDescription(model, validatedPaths, pickedPaths, others);
+        return new PluginDescription(model, validatedPaths, pickedPaths, others, contextPaths);
     }
 }

@@ -7,6 +7,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_0.Aether20Plugin;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,6 +38,10 @@ final class ModelCatalog {
 
     static LoadedModel aether21() {
         return LoadedModel.load(new Aether21Plugin().describe());
+    }
+
+    static LoadedModel lifecycle() {
+        return LoadedModel.load(new LifecyclePlugin().describe());
     }
 
     static LoadedModel system() {

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 enum TestedModel {
     AETHER_20(ModelCatalog::aether20),
     AETHER_21(ModelCatalog::aether21),
+    LIFECYCLE(ModelCatalog::lifecycle),
     SYSTEM(ModelCatalog::system),
     OC_ACL(() -> ModelCatalog.openconfig("openconfig-acl")),
     OC_VLAN(() -> ModelCatalog.openconfig("openconfig-vlan")),

@@ -7,12 +7,15 @@ import dev.trimtab.core.target.ModelReport.PluginStatus;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Migration;
+import dev.trimtab.model.Migration.Completed;
+import dev.trimtab.model.Migration.Unfinished;
 import dev.trimtab.model.MigrationPlan;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import dev.trimtab.pluginhost.HookClient;
 import dev.trimtab.pluginhost.PluginDescription;
@@ -20,6 +23,7 @@ import dev.trimtab.pluginhost.PluginException;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -158,6 +162,17 @@ final class PluginLink implements Plugin {
     @Override
     public List<Violation> validate(Principal by, TargetId target, List<ChangedNode> changed) {
         return ask(() -> hooks.validate(channel(), target, changed));
+    }
+
+    @Override
+    public Map<Path, Set<Path>> context() {
+        PluginDescription description = known;
+        return description == null ? Map.of() : description.contextPaths();
+    }
+
+    @Override
+    public List<Violation> validate(Principal by, TargetId target, ValidatedChange change) {
+        return ask(() -> hooks.validate(channel(), target, change));
     }
 
     @Override

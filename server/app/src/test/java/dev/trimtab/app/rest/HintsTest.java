@@ -9,6 +9,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.plugin.aether.v2_0.Aether20Plugin;
+import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -66,8 +67,16 @@ final class HintsTest {
 
     @Test
     void hintsOfAether20NameWhatIsInThatVersion() throws IOException {
-        LoadedModel model = LoadedModel.load(new Aether20Plugin().describe());
-        try (var file = HintsTest.class.getResourceAsStream("/yang/aether/2.0.0/hints.json")) {
+        assertHintsFit(LoadedModel.load(new Aether20Plugin().describe()), "/yang/aether/2.0.0/hints.json");
+    }
+
+    @Test
+    void hintsOfLifecycleNameWhatIsInTheModel() throws IOException {
+        assertHintsFit(LoadedModel.load(new LifecyclePlugin().describe()), "/yang/lifecycle/1.0.0/hints.json");
+    }
+
+    private static void assertHintsFit(LoadedModel model, String hints) throws IOException {
+        try (var file = HintsTest.class.getResourceAsStream(hints)) {
             for (JsonNode hint : RestFixture.JSON.readTree(file)) {
                 String path = hint.get("path").asText();
                 Stream.of(hint.path("column"), hint.path("first"))

@@ -6,8 +6,10 @@ import dev.trimtab.model.Migration;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -42,6 +44,16 @@ public interface Plugin {
      * @throws dev.trimtab.engine.failure.FailureException naming the plugin and the hook, when it fails or takes too long
      */
     List<Violation> validate(Principal by, TargetId target, List<ChangedNode> changed);
+
+    /** For a {@link #validated} path, the schema paths of what else the plugin needs to see. Does not block. */
+    default Map<Path, Set<Path>> context() {
+        return Map.of();
+    }
+
+    /** As {@link #validate(Principal, TargetId, List)}, with the {@link #context}. */
+    default List<Violation> validate(Principal by, TargetId target, ValidatedChange change) {
+        return validate(by, target, change.changed());
+    }
 
     /**
      * Values for a leaf; blocks within the deadline of the plugin.

@@ -1,6 +1,7 @@
 package dev.trimtab.engine.schema;
 
 import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,18 +10,6 @@ import java.util.List;
 final class OwnExtensions {
     static final String NAMESPACE = "urn:trimtab:extensions";
     private static final String MODULE = "trimtab-extensions";
-    private static final String TEXT = """
-            module %s {
-              yang-version 1.1;
-              namespace "%s";
-              prefix tt;
-              revision 2026-12-18;
-              extension secret {
-                description
-                  "The value of the leaf or leaf-list, or of all below the node, is shown only to those who may read secrets.";
-              }
-            }
-            """.formatted(MODULE, NAMESPACE);
 
     private OwnExtensions() {}
 
@@ -34,7 +23,9 @@ final class OwnExtensions {
             return model;
         }
         List<YangSource> sources = new ArrayList<>(model.sources());
-        sources.add(new YangSource(MODULE + ".yang", TEXT, false));
+        sources.addAll(new YangResources(OwnExtensions.class.getClassLoader())
+                .imported("yang/extensions/1.0.0", MODULE)
+                .sources());
         return new ModelDescription(
                 model.id(),
                 model.title(),

@@ -1,0 +1,84 @@
+package dev.trimtab.plugin.lifecycle;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Checks the leaves whose syntax no YANG pattern describes. */
+final class LeafRules {
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+
+    private LeafRules() {}
+
+    /** @param entries entries of the top-level lists */
+    static List<Violation> check(Map<Path, JsonNode> entries) {
+        List<Violation> violations = new ArrayList<>();
+        entries.forEach((path, entry) -> {
+            BiConsumer<String, String> report =
+                    (rule, message) -> violations.add(new Violation(path, rule, null, message, null));
+            for (JsonNode value : entry.findParents("json")) {
+                if (!isJson(value.path("json").asText())) {
+                    report.accept(
+                            "value-not-json",
+                            "The value '" + value.path("path").asText()
+                                    + "' is not JSON. Use the leaf text for a string.");
+                }
+            }
+            for (String expires : entry.findValuesAsText("expires")) {
+                if (instant(expires).isEmpty()) {
+                    report.accept("expiry-invalid", "A hold expires at '" + expires + "', which is no date.");
+                }
+            }
+            for (String zone : entry.findValuesAsText("time-zone")) {
+                if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+                    report.accept("time-zone-unknown", "'" + zone + "' is no IANA time zone such as Europe/Berlin.");
+                }
+            }
+            JsonNode condition = entry.at("/gate/condition/path");
+            if (condition.isTextual() && !isPath(condition.asText())) {
+                report.accept("gate-path-invalid", "The gate's path '" + condition.asText() + "' is no gNMI path.");
+            }
+        });
+        return violations;
+    }
+
+    /** Empty for a text such as February 30, which the YANG type lets pass. */
+    static Optional<Instant> instant(String text) {
+        try {
+            return Optional.of(OffsetDateTime.parse(text).toInstant());
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isJson(String text) {
+        try {
+            return !JSON.readTree(text).isMissingNode();
+        } catch (JsonProcessingException _) {
+            return false;
+        }
+    }
+
+    private static boolean isPath(String text) {
+        try {
+            return !Path.parse(text).isRoot();
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+}

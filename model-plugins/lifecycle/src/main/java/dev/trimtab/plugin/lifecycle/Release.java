@@ -1,0 +1,49 @@
+package dev.trimtab.plugin.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+
+/**
+ * One Helm release that a cluster should run.
+ *
+ * @param chart the entry of {@code /chart}
+ * @param layers the lists {@code value} that apply; later ones replace earlier ones
+ */
+public record Release(String name, JsonNode chart, String chartVersion, List<JsonNode> layers) {
+    public Release {
+        layers = List.copyOf(layers);
+    }
+
+    public String chartName() {
+        return chart.path("name").asText();
+    }
+
+    /** Whether the chart is a folder of its source repository, and is in no chart repository. */
+    public boolean isFromSource() {
+        return !chart.has("repository");
+    }
+
+    /** The APIs that the chart's version serves. */
+    public List<String> provides() {
+        return apis("provides");
+    }
+
+    /** The APIs without which the chart's version does not work. */
+    public List<String> needs() {
+        return apis("needs");
+    }
+
+    private List<String> apis(String leafList) {
+        return Catalog.entry(chart.path("version"), "version", chartVersion)
+                .path(leafList)
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /** Leaves out the values, which may be secret. */
+    @Override
+    public String toString() {
+        return name + " (" + chartName() + " " + chartVersion + ")";
+    }
+}

@@ -1,0 +1,204 @@
+package dev.trimtab.plugin.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.model.ChangedNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.ValidatedChange;
+import dev.trimtab.model.Violation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** The rules that the plugin adds to the YANG. */
+final class LifecyclePluginTest {
+    private static final String LAB = "/cluster[name=lab]";
+    private static final String APP = "/deployment[name=app]";
+
+    private final Map<String, String> stored = new HashMap<>(Map.of(
+            "/chart[name=app]",
+            "{'name':'app','repository':'oci://r','version':[{'version':'1.9.0'},{'version':'1.10.0-rc.1'},"
+                    + "{'version':'1.10.0'},{'version':'2.0.0','needs':['cni/v1']}]}",
+            "/bundle[name=app]",
+            bundle("1.10.0"),
+            "/cluster-group[name=edge]",
+            "{'name':'edge','selector':[{'label':'tier','value':['edge','far']}]}",
+            APP,
+            deployment("1.10.0", ""),
+            LAB,
+            cluster(""),
+            "/cluster[name=port]",
+            "{'name':'port','label':[{'name':'tier','value':'far'}]}",
+            "/cluster[name=core]",
+            "{'name':'core'}"));
+
+    private static String bundle(String chartOfPresentVersion) {
+        String version = "{'version':'%s','release':[{'name':'web','chart-version':'%s'}]}";
+        return "{'name':'app','release':[{'name':'web','chart':'app'}],'version':["
+                + String.join(
+                        ",",
+                        version.formatted("1.9.0", "1.9.0"),
+                        version.formatted("1.10.0-rc.1", "1.10.0-rc.1"),
+                        version.formatted("1.10.0", chartOfPresentVersion),
+                        version.formatted("1.11.0", "1.10.0"),
+                        version.formatted("2.0.0", "2.0.0"))
+                + "]}";
+    }
+
+    private static String deployment(String version, String more) {
+        return "{'name':'app','bundle':'app','version':'" + version + "','group':'edge','namespace':'a'" + more + "}";
+    }
+
+    private static String cluster(String more) {
+        return "{'name':'lab','label':[{'name':'tier','value':'edge'}]" + more + "}";
+    }
+
+    private static String runs(String version) {
+        return ",'deployment':[{'name':'app','version':'" + version + "'}]";
+    }
+
+    private static String hold(String expires) {
+        return ",'hold':[{'name':'busy','author':'ops','reason':'Harvest.','expires':'" + expires
+                + "T00:00:00+00:00'}]";
+    }
+
+    @Test
+    void versionGoesBackwardsOnlyIfThatIsSaidOrUndoes() {
+        assertThat(change(LAB, cluster(runs("1.11.0")))).isEmpty();
+        assertThat(change(LAB, cluster(runs("1.9.0"))))
+                .containsExactly(
+                        "downgrade: On the cluster 'lab', the deployment 'app' would go back from 1.10.0 to 1.9.0."
+                                + " If that is meant, set downgrade-to to 1.9.0 beside the version.");
+        assertThat(change(APP, deployment("1.10.0-rc.1", "")))
+                .singleElement()
+                .asString()
+                .contains("'lab' and 1 more");
+        assertThat(change(APP, deployment("1.9.0", ",'downgrade-to':'1.9.0'"))).isEmpty();
+        assertThat(change(APP, deployment("1.9.0", ",'downgrade-to':'1.10.0-rc.1'")))
+                .hasSize(1);
+        assertThat(change(APP, deployment("1.9.0", ""), true)).isEmpty();
+    }
+
+    @Test
+    void removingAClustersOwnVersionOrLoweringAChartIsADowngradeToo() {
+        assertThat(change("/bundle[name=app]", bundle("1.9.0")))
+                .singleElement()
+                .asString()
+                .contains("the chart 'app'");
+
+        stored.put(LAB, cluster(runs("1.11.0")));
+
+        assertThat(change(LAB, cluster(""))).singleElement().asString().contains("from 1.11.0 to 1.10.0");
+    }
+
+    @Test
+    void neededApiComesFromTheClusterOrFromAReleaseOnIt() {
+        assertThat(change(LAB, cluster(runs("2.0.0"))))
+                .singleElement()
+                .asString()
+                .contains("needs the API 'cni/v1'");
+        assertThat(change(LAB, cluster(runs("2.0.0") + ",'provides':['cni/v1']")))
+                .isEmpty();
+
+        stored.put(
+                "/chart[name=cni]",
+                "{'name':'cni','repository':'oci://r','version':[{'version':'1.0.0','provides':['cni/v1']}]}");
+        stored.put(
+                "/bundle[name=cni]",
+                "{'name':'cni','release':[{'name':'cni','chart':'cni'}],"
+                        + "'version':[{'version':'1.0.0','release':[{'name':'cni','chart-version':'1.0.0'}]}]}");
+        stored.put(
+                "/deployment[name=cni]",
+                "{'name':'cni','bundle':'cni','version':'1.0.0','cluster':'lab','namespace':'a'}");
+        assertThat(change(LAB, cluster(runs("2.0.0")))).isEmpty();
+
+        stored.put(LAB, cluster(runs("2.0.0")));
+        assertThat(change("/deployment[name=cni]", null))
+                .singleElement()
+                .asString()
+                .startsWith("api-not-provided");
+    }
+
+    @Test
+    void releaseIsDeployedOnceInANamespaceOfACluster() {
+        String second = "{'name':'two','bundle':'app','version':'1.9.0','cluster':'%s','namespace':'%s'}";
+
+        assertThat(change("/deployment[name=two]", second.formatted("lab", "a")))
+                .containsExactly("duplicate-release: On the cluster 'lab', the deployments 'app' and 'two' both install"
+                        + " the release 'web' in the namespace 'a'.");
+        assertThat(change("/deployment[name=two]", second.formatted("lab", "b")))
+                .isEmpty();
+        assertThat(change("/deployment[name=two]", second.formatted("core", "a")))
+                .isEmpty();
+
+        stored.put("/deployment[name=two]", second.formatted("core", "a"));
+        assertThat(change("/cluster[name=core]", "{'name':'core','label':[{'name':'tier','value':'edge'}]}"))
+                .hasSize(1);
+    }
+
+    @Test
+    void holdKeepsTheVersionUntilItExpires() {
+        assertThat(change(LAB, cluster(runs("1.11.0") + hold("2999-01-01"))))
+                .singleElement()
+                .asString()
+                .startsWith("held")
+                .contains("by ops", "Harvest.");
+        assertThat(change(APP, deployment("1.11.0", hold("2999-01-01")))).hasSize(1);
+        assertThat(change(LAB, cluster(runs("1.11.0") + hold("2001-01-01")))).isEmpty();
+        assertThat(change(LAB, cluster(hold("2999-01-01")))).isEmpty();
+    }
+
+    @Test
+    void leavesThatCannotBeUsedAreRefused() {
+        assertThat(change(
+                        APP,
+                        deployment("1.10.0", ",'override':[{'release':'web','value':[{'path':'a','json':'1 2'}]}]")))
+                .singleElement()
+                .asString()
+                .startsWith("value-not-json");
+        assertThat(change(LAB, cluster(hold("2999-02-30"))))
+                .singleElement()
+                .asString()
+                .startsWith("expiry-invalid");
+        assertThat(change("/rollout-policy[name=p]", "{'name':'p','window':[{'time-zone':'Mars/Olympus'}]}"))
+                .singleElement()
+                .asString()
+                .startsWith("time-zone-unknown");
+        assertThat(change("/chart[name=app]", "{'name':'app','source':{'chart-path':'chart'}}"))
+                .singleElement()
+                .asString()
+                .startsWith("chart-repository-required");
+    }
+
+    private List<String> change(String path, @Nullable String after) {
+        return change(path, after, false);
+    }
+
+    /** Gives the plugin the context that it asks for, and no more. */
+    private List<String> change(String path, @Nullable String after, boolean isUndo) {
+        var plugin = new LifecyclePlugin();
+        Set<Path> wanted = plugin.contextPaths().getOrDefault(list(path), Set.of());
+        Map<Path, String> context = new HashMap<>();
+        stored.forEach((other, entry) -> {
+            if (!other.equals(path) && wanted.contains(list(other))) {
+                context.put(Path.parse(other), entry.replace('\'', '"'));
+            }
+        });
+        var changed = new ChangedNode(Path.parse(path), json(stored.get(path)), json(after));
+        return plugin.validate(new TargetId("edge"), new ValidatedChange(List.of(changed), context, isUndo)).stream()
+                .map((Violation violation) -> violation.rule() + ": " + violation.message())
+                .toList();
+    }
+
+    private static Path list(String entry) {
+        return Path.parse(entry.substring(0, entry.indexOf('[')));
+    }
+
+    private static @Nullable String json(@Nullable String text) {
+        return text == null ? null : text.replace('\'', '"');
+    }
+}
