@@ -12,6 +12,7 @@ import dev.trimtab.app.identity.People;
 import dev.trimtab.app.identity.Sessions;
 import dev.trimtab.app.identity.Tokens;
 import dev.trimtab.app.rest.http.Body;
+import dev.trimtab.app.rest.http.ForPrincipal;
 import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.http.Media;
 import dev.trimtab.app.rest.http.Origins;
