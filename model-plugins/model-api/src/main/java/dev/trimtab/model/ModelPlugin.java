@@ -37,7 +37,7 @@ public interface ModelPlugin {
     }
 
     /**
-     * What else {@link #validate(TargetId, ValidatedChange)} needs to see. If a change touches a node of a key, which is one of {@link
+     * What else {@link #validate(TargetId, ProposedChange)} needs to see. If a change touches a node of a key, which is one of {@link
      * #validatedPaths}, the plugin also gets every instance of the key's paths. Such a change costs what those instances do.
      *
      * @return the same answer at each call; empty for none
@@ -47,7 +47,7 @@ public interface ModelPlugin {
     }
 
     /** As {@link #validate(TargetId, List)}, for a plugin that needs more than the changed nodes. The server calls this one. */
-    default List<Violation> validate(TargetId target, ValidatedChange change) {
+    default List<Violation> validate(TargetId target, ProposedChange change) {
         return validate(target, change.changed());
     }
 

@@ -3,8 +3,8 @@ package dev.trimtab.pluginhost;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import dev.trimtab.proto.plugin.v1.ModelPluginGrpc;
 import dev.trimtab.proto.plugin.v1.ModelPluginGrpc.ModelPluginBlockingStub;
@@ -44,11 +44,11 @@ public record HookClient(Duration deadline, int answerBytesMax) {
      * @throws PluginException for a plugin that does not answer in time, fails, or gives an answer that is wrong or beyond a bound
      */
     public List<Violation> validate(Channel channel, TargetId target, List<ChangedNode> changed) {
-        return validate(channel, target, new ValidatedChange(changed, Map.of(), false));
+        return validate(channel, target, new ProposedChange(changed, Map.of(), false));
     }
 
     /** As {@link #validate(Channel, TargetId, List)}, with the context that the plugin asked for. */
-    public List<Violation> validate(Channel channel, TargetId target, ValidatedChange change) {
+    public List<Violation> validate(Channel channel, TargetId target, ProposedChange change) {
         var request = ValidateRequest.newBuilder().setTarget(target.value()).setUndo(change.isUndo());
         change.changed().forEach(node -> request.addChanged(HookCodec.encode(node)));
         change.context().forEach((path, json) -> request.putContext(path.toString(), json));

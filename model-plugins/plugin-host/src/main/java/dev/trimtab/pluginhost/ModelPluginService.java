@@ -2,8 +2,8 @@ package dev.trimtab.pluginhost;
 
 import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.proto.plugin.v1.DescribeRequest;
 import dev.trimtab.proto.plugin.v1.ModelDescription;
 import dev.trimtab.proto.plugin.v1.ModelPluginGrpc;
@@ -45,7 +45,7 @@ public final class ModelPluginService extends ModelPluginGrpc.ModelPluginImplBas
             Map<Path, String> context = new HashMap<>();
             request.getContextMap().forEach((path, json) -> context.put(Path.parse(path), json));
             var response = ValidateResponse.newBuilder();
-            plugin.validate(new TargetId(request.getTarget()), new ValidatedChange(changed, context, request.getUndo()))
+            plugin.validate(new TargetId(request.getTarget()), new ProposedChange(changed, context, request.getUndo()))
                     .forEach(violation -> response.addViolations(HookCodec.encode(violation)));
             return response.build();
         });

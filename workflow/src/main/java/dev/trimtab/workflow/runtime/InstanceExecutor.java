@@ -311,7 +311,8 @@ final class InstanceExecutor {
                 key(pending),
                 wanted.expected(),
                 false,
-                instances.replacement(kept, made));
+                instances.replacement(kept, made),
+                wanted.isUndo());
     }
 
     /** The id of the instance whose step has an idempotency key. */

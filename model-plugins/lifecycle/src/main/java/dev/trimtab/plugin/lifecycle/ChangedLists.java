@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.ValidatedChange;
+import dev.trimtab.model.ProposedChange;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class ChangedLists {
     private final Map<String, Map<String, JsonNode>> after = new HashMap<>();
     private final Map<Path, JsonNode> changed = new LinkedHashMap<>();
 
-    ChangedLists(ValidatedChange change) {
+    ChangedLists(ProposedChange change) {
         change.context().forEach((path, text) -> {
             JsonNode entry = parse(text);
             put(before, path, entry);

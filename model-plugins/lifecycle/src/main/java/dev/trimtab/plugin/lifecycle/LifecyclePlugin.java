@@ -4,8 +4,8 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import dev.trimtab.model.YangResources;
 import java.time.Instant;
@@ -57,7 +57,7 @@ public final class LifecyclePlugin implements ModelPlugin {
     }
 
     @Override
-    public List<Violation> validate(TargetId target, ValidatedChange change) {
+    public List<Violation> validate(TargetId target, ProposedChange change) {
         var lists = new ChangedLists(change);
         List<Violation> violations = new ArrayList<>(LeafRules.check(lists.changed()));
         violations.addAll(new ClusterRules(lists, change.isUndo(), Instant.now()).check());

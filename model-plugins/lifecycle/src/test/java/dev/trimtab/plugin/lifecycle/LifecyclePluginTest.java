@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import java.util.HashMap;
 import java.util.List;
@@ -189,7 +189,7 @@ final class LifecyclePluginTest {
             }
         });
         var changed = new ChangedNode(Path.parse(path), json(stored.get(path)), json(after));
-        return plugin.validate(new TargetId("edge"), new ValidatedChange(List.of(changed), context, isUndo)).stream()
+        return plugin.validate(new TargetId("edge"), new ProposedChange(List.of(changed), context, isUndo)).stream()
                 .map((Violation violation) -> violation.rule() + ": " + violation.message())
                 .toList();
     }

@@ -14,8 +14,8 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import dev.trimtab.pluginhost.HookClient;
 import dev.trimtab.pluginhost.PluginDescription;
@@ -171,7 +171,7 @@ final class PluginLink implements Plugin {
     }
 
     @Override
-    public List<Violation> validate(Principal by, TargetId target, ValidatedChange change) {
+    public List<Violation> validate(Principal by, TargetId target, ProposedChange change) {
         return ask(() -> hooks.validate(channel(), target, change));
     }
 

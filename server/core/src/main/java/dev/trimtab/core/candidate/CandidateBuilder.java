@@ -164,8 +164,8 @@ public final class CandidateBuilder {
     }
 
     private void ask(Plugin plugin, Candidate.Part part) {
-        var question = PluginValidation.of(plugin, pending.command().principal(), part);
-        if (!question.changed().isEmpty()) {
+        var question = PluginValidation.of(plugin, pending.command(), part);
+        if (!question.change().changed().isEmpty()) {
             pending.answers().find(question).ifPresent(violations::addAll);
             failIfInvalid(part.tree().target());
         }

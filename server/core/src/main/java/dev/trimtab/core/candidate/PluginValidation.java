@@ -1,6 +1,7 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.core.plugin.Plugin;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -11,15 +12,18 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -28,24 +32,34 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * What a plugin says against a change of a target's configuration.
  *
  * @param by who makes the change
- * @param changed the nodes that the plugin wants to see, in the order of their paths
+ * @param change the nodes that the plugin wants to see
  */
-record PluginValidation(Plugin plugin, Principal by, TargetId target, List<ChangedNode> changed)
+record PluginValidation(Plugin plugin, Principal by, TargetId target, ProposedChange change)
         implements Question<List<Violation>> {
     /** The question about a candidate; without changed nodes there is nothing to ask. */
-    static PluginValidation of(Plugin plugin, Principal by, Candidate.Part part) {
+    static PluginValidation of(Plugin plugin, Command command, Candidate.Part part) {
         var root = part.tip().getRootNode();
         var changes = new Changes(part.tree().served().model(), root.dataBefore(), root.dataAfter());
         var changed = new ArrayList<ChangedNode>();
+        Set<Path> needed = new HashSet<>();
         for (Path schema : plugin.validated()) {
-            changes.of(schema, part.edits()).forEach(changed::add);
+            if (changed.addAll(changes.of(schema, part.edits()))) {
+                needed.addAll(plugin.context().getOrDefault(schema, Set.of()));
+            }
         }
-        return new PluginValidation(plugin, by, part.tree().target(), List.copyOf(changed));
+        Map<Path, String> context = new HashMap<>();
+        needed.forEach(schema -> context.putAll(changes.all(schema)));
+        changed.forEach(node -> context.remove(node.path()));
+        return new PluginValidation(
+                plugin,
+                command.principal(),
+                part.tree().target(),
+                new ProposedChange(changed, context, command.isUndo()));
     }
 
     @Override
     public List<Violation> answer() {
-        return plugin.validate(by, target, changed);
+        return plugin.validate(by, target, change);
     }
 
     /** Finds the instances of schema paths that edits touch. */
@@ -70,6 +84,11 @@ record PluginValidation(Plugin plugin, Principal by, TargetId target, List<Chang
                 paths.forEach(path -> nodes.put(path.toString(), new ChangedNode(path, old.get(path), now.get(path))));
             }
             return List.copyOf(nodes.values());
+        }
+
+        /** Every instance after the change. */
+        Map<Path, String> all(Path schema) {
+            return json(pattern(schema, Path.ROOT), after);
         }
 
         /** Whether the one leads to the other, by their names. */

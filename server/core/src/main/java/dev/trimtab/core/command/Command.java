@@ -17,6 +17,7 @@ import java.util.Map;
  * @param expected revisions that targets must be at (REST's If-Match); none for a target that is not named
  * @param dryRun whether to stop before the commit
  * @param records changed with the configuration, all or nothing, and also if the configuration is as the command wants it already
+ * @param isUndo whether it rolls back an earlier transaction; a model's plugin is told so
  */
 public record Command(
         Principal principal,
@@ -25,11 +26,24 @@ public record Command(
         String idempotencyKey,
         Map<TargetId, Revision> expected,
         boolean dryRun,
-        List<RecordChange> records) {
+        List<RecordChange> records,
+        boolean isUndo) {
     public Command {
         operations = List.copyOf(operations);
         expected = Map.copyOf(expected);
         records = List.copyOf(records);
+    }
+
+    /** A command that undoes nothing. */
+    public Command(
+            Principal principal,
+            List<Operation> operations,
+            String comment,
+            String idempotencyKey,
+            Map<TargetId, Revision> expected,
+            boolean dryRun,
+            List<RecordChange> records) {
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, false);
     }
 
     /** A command that changes no record. */

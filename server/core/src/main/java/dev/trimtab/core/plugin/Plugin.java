@@ -5,8 +5,8 @@ import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Migration;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.ValidatedChange;
 import dev.trimtab.model.Violation;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ public interface Plugin {
     }
 
     /** As {@link #validate(Principal, TargetId, List)}, with the {@link #context}. */
-    default List<Violation> validate(Principal by, TargetId target, ValidatedChange change) {
+    default List<Violation> validate(Principal by, TargetId target, ProposedChange change) {
         return validate(by, target, change.changed());
     }
 

@@ -87,7 +87,14 @@ final class Rollback {
     Command command(RollbackCommand request) {
         String comment = request.comment().isEmpty() ? "rollback of transaction " + request.index() : request.comment();
         return new Command(
-                request.principal(), operations, comment, request.idempotencyKey(), expected, request.dryRun());
+                request.principal(),
+                operations,
+                comment,
+                request.idempotencyKey(),
+                expected,
+                request.dryRun(),
+                List.of(),
+                true);
     }
 
     /**

@@ -17,6 +17,7 @@ import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Migration;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.time.Duration;
@@ -41,6 +42,7 @@ class PluginValidationTest {
 
     private final List<ChangedNode> asked = new CopyOnWriteArrayList<>();
     private Function<TargetId, List<Violation>> answer = _ -> List.of();
+    private final List<ProposedChange> proposed = new CopyOnWriteArrayList<>();
     private boolean away;
 
     private final TestServer server = new TestServer(
@@ -79,6 +81,17 @@ class PluginValidationTest {
         }
 
         @Override
+        public Map<Path, Set<Path>> context() {
+            return Map.of(Path.parse("/item"), Set.of(Path.parse("/item")));
+        }
+
+        @Override
+        public List<Violation> validate(Principal by, TargetId target, ProposedChange change) {
+            proposed.add(change);
+            return validate(by, target, change.changed());
+        }
+
+        @Override
         public List<PickedValue> pick(TargetId target, Path leaf, String prefix, int limit, String config) {
             throw new IllegalStateException("not asked here");
         }
@@ -105,6 +118,19 @@ class PluginValidationTest {
     @AfterEach
     void stop() {
         server.close();
+    }
+
+    @Test
+    void pluginGetsTheContextThatItAsksForAndIsToldOfAnUndo() {
+        server.commit(update(SHOP, "/item[name=ink]", "{\"price\":4}"));
+        long index =
+                server.commit(update(SHOP, "/item[name=pen]", "{\"price\":3}")).index();
+        assertThat(proposed.getLast().context()).containsOnlyKeys(Path.parse("/item[name=ink]"));
+        assertThat(proposed.getLast().isUndo()).isFalse();
+
+        server.service().rollBack(TestServer.ADMIN, index, "", false);
+
+        assertThat(proposed.getLast().isUndo()).isTrue();
     }
 
     @Test

@@ -10,8 +10,8 @@ import java.util.Map;
  * @param context the other instances of {@link ModelPlugin#contextPaths}, each in RFC 7951 JSON relative to its path
  * @param isUndo whether the change rolls back an earlier transaction
  */
-public record ValidatedChange(List<ChangedNode> changed, Map<Path, String> context, boolean isUndo) {
-    public ValidatedChange {
+public record ProposedChange(List<ChangedNode> changed, Map<Path, String> context, boolean isUndo) {
+    public ProposedChange {
         changed = List.copyOf(changed);
         context = Map.copyOf(context);
     }
