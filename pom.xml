@@ -33,6 +33,7 @@
     <module>workflow</module>
     <module>server/app</module>
     <module>adapters/adapter-kit</module>
+    <module>adapters/git</module>
     <module>adapters/sd-core</module>
     <module>cli</module>
     <module>test/fixtures</module>
@@ -63,6 +64,7 @@
     <javalin.version>7.2.3</javalin.version>
     <!-- That of Javalin. -->
     <jetty.version>12.1.12</jetty.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.13.4</junit.version>
@@ -260,6 +262,11 @@
       </dependency>
       <dependency>
         <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-adapter-git</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-adapter-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -357,6 +364,26 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit.ssh.apache</artifactId>
+        <version>${jgit.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

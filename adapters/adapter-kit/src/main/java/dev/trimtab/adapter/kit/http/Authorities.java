@@ -19,11 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** Who signs the certificates of the systems that an adapter speaks to. */
 public final class Authorities {
     /** The public ones that Java comes with. */
-    public static final Authorities OF_JAVA = new Authorities(Optional.empty());
+    public static final Authorities OF_JAVA = new Authorities(Optional.empty(), null, null);
 
     private final Optional<SSLContext> context;
+    private final KeyManager @Nullable [] keys;
+    private final TrustManager @Nullable [] trust;
 
-    private Authorities(Optional<SSLContext> context) {
+    private Authorities(Optional<SSLContext> context, KeyManager @Nullable [] keys, TrustManager @Nullable [] trust) {
+        this.keys = keys;
+        this.trust = trust;
         this.context = context;
     }
 
@@ -53,8 +57,9 @@ public final class Authorities {
     private static Authorities of(@Nullable Path pem, KeyManager @Nullable [] keys) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys, pem == null ? null : trust(pem), null);
-            return new Authorities(Optional.of(context));
+            TrustManager[] trust = pem == null ? null : trust(pem);
+            context.init(keys, trust, null);
+            return new Authorities(Optional.of(context), keys, trust);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException("the certificates in " + pem + " cannot be used: " + e.getMessage(), e);
         }
@@ -79,6 +84,16 @@ public final class Authorities {
     /** For a client other than {@link JsonHttp}; empty for Java's defaults. */
     public Optional<SSLContext> context() {
         return context;
+    }
+
+    /** As {@link SSLContext#init} takes them; null without a client certificate. */
+    public KeyManager @Nullable [] keyManagers() {
+        return keys == null ? null : keys.clone();
+    }
+
+    /** As {@link SSLContext#init} takes them; null for Java's CA certificates. */
+    public TrustManager @Nullable [] trustManagers() {
+        return trust == null ? null : trust.clone();
     }
 
     HttpClient.Builder trustedBy(HttpClient.Builder client) {

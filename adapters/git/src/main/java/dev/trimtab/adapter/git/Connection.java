@@ -1,0 +1,131 @@
+package dev.trimtab.adapter.git;
+
+import dev.trimtab.adapter.kit.Access;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.http.Authorities;
+import java.io.File;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.lib.RepositoryCache;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.transport.SshTransport;
+import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.transport.TransportHttp;
+import org.eclipse.jgit.transport.http.HttpConnection;
+import org.eclipse.jgit.transport.http.JDKHttpConnectionFactory;
+import org.eclipse.jgit.transport.sshd.SshdSessionFactory;
+import org.eclipse.jgit.transport.sshd.SshdSessionFactoryBuilder;
+import org.eclipse.jgit.util.FS;
+import org.jspecify.annotations.Nullable;
+
+/** One use of a remote repository, with the credentials as they are at this moment. */
+final class Connection implements AutoCloseable {
+    private static final int TIMEOUT_SECONDS = 30;
+
+    private final Transport transport;
+    private @Nullable SshdSessionFactory ssh;
+
+    private Connection(Transport transport) {
+        this.transport = transport;
+        transport.setTimeout(TIMEOUT_SECONDS);
+    }
+
+    /** @throws BackendRefusedException if the target may not use the repository, or the credentials cannot be used */
+    static Connection open(Repository clone, GitSettings settings, Access access)
+            throws IOException, BackendRefusedException {
+        access.requireRepository(settings.repository());
+        Path credentials = settings.credentials().isEmpty() ? null : access.credentials(settings.credentials());
+        if (settings.protocol() == GitSettings.Protocol.LOCAL) {
+            refuseCheckedOut(settings);
+        }
+        var connection = new Connection(Transport.open(clone, settings.address()));
+        try {
+            if (credentials != null && connection.transport instanceof TransportHttp https) {
+                logIn(https, credentials);
+            } else if (credentials != null && connection.transport instanceof SshTransport transport) {
+                connection.ssh = sessions(credentials);
+                transport.setSshSessionFactory(connection.ssh);
+            }
+            return connection;
+        } catch (IOException | IllegalArgumentException e) {
+            connection.close();
+            throw new BackendRefusedException(
+                    "the credentials '" + settings.credentials() + "' cannot be used: " + e.getMessage());
+        }
+    }
+
+    /** Git refuses this too: the next commit in that working tree would undo the push. */
+    private static void refuseCheckedOut(GitSettings settings) throws IOException, BackendRefusedException {
+        File folder =
+                RepositoryCache.FileKey.resolve(new File(settings.address().getPath()), FS.DETECTED);
+        if (folder == null) {
+            return;
+        }
+        try (Repository local = new FileRepositoryBuilder().setGitDir(folder).build()) {
+            if (!local.isBare() && settings.branch().equals(local.getBranch())) {
+                throw new BackendRefusedException("the branch " + settings.branch() + " is checked out in "
+                        + settings.repository() + ": use a bare repository or another branch");
+            }
+        }
+    }
+
+    private static void logIn(TransportHttp https, Path credentials) throws IOException {
+        Authorities tls = Authorities.ofCredentials(credentials);
+        https.setHttpConnectionFactory(new JDKHttpConnectionFactory() {
+            @Override
+            public HttpConnection create(URL url, @Nullable Proxy proxy) throws IOException {
+                HttpConnection connection = super.create(url, proxy);
+                try {
+                    connection.configure(tls.keyManagers(), tls.trustManagers(), null);
+                } catch (GeneralSecurityException e) {
+                    throw new IOException(e);
+                }
+                return connection;
+            }
+        });
+        String secret = read(credentials, Files.exists(credentials.resolve("token")) ? "token" : "password", "");
+        if (!secret.isEmpty()) {
+            https.setPreemptiveBasicAuthentication(read(credentials, "username", "git"), secret);
+        }
+    }
+
+    private static String read(Path credentials, String name, String otherwise) throws IOException {
+        Path file = credentials.resolve(name);
+        return Files.exists(file) ? Files.readString(file).strip() : otherwise;
+    }
+
+    /** Uses nothing of the user's own SSH setup. A host that {@code known_hosts} does not have is refused. */
+    private static SshdSessionFactory sessions(Path credentials) throws IOException {
+        for (String name : List.of("ssh-privatekey", "known_hosts")) {
+            if (!Files.isReadable(credentials.resolve(name))) {
+                throw new IOException("the file " + name + " is missing");
+            }
+        }
+        return new SshdSessionFactoryBuilder()
+                .setHomeDirectory(credentials.toFile())
+                .setSshDirectory(credentials.toFile())
+                .setConfigStoreFactory((_, _, _) -> null)
+                .setConnectorFactory(null)
+                .setPreferredAuthentications("publickey")
+                .setDefaultIdentities(_ -> List.of(credentials.resolve("ssh-privatekey")))
+                .build(null);
+    }
+
+    Transport transport() {
+        return transport;
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+        if (ssh != null) {
+            ssh.close();
+        }
+    }
+}
