@@ -46,6 +46,13 @@
           <include>hints.json</include>
         </includes>
       </resource>
+      <resource>
+        <directory>${project.basedir}/../../yang/constraints/1.0.0</directory>
+        <targetPath>yang/aether/2.1.0</targetPath>
+        <includes>
+          <include>*.yang</include>
+        </includes>
+      </resource>
     </resources>
   </build>
 </project>

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.engine.schema.ChoiceStep;
+import dev.trimtab.engine.schema.ConstraintStatement;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.LeafType;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.model.api.ElementCountConstraint;
 import org.opendaylight.yangtools.yang.model.api.ElementCountConstraintAware;
@@ -196,6 +198,22 @@ final class NodeSchemas {
         if (node.isSecret()) {
             schema.put("x-yang-secret", true);
         }
+        referredModel(node).ifPresent(name -> schema.put("x-refers-to-model", name));
         return node.config() ? schema : schema.put("readOnly", true);
+    }
+
+    /** The model of the other target, if the leaf refers to an entry there or names that target for a sibling. */
+    private static Optional<String> referredModel(SchemaNode node) {
+        SchemaNode parent = node.parent();
+        if (parent == null || node.kind() != SchemaNode.Kind.LEAF) {
+            return Optional.empty();
+        }
+        Optional<String> asTarget = Optional.of("../" + node.name());
+        return parent.children().stream()
+                .flatMap(sibling -> ConstraintStatement.of(sibling, "refers-to").stream()
+                        .filter(statement -> sibling.equals(node)
+                                || statement.argumentOf("target").equals(asTarget)))
+                .flatMap(statement -> statement.argumentOf("model").stream())
+                .findFirst();
     }
 }

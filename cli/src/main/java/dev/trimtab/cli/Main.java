@@ -9,6 +9,7 @@ import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.config.AllocateCommand;
 import dev.trimtab.cli.config.ApplyCommand;
 import dev.trimtab.cli.config.DeleteCommand;
 import dev.trimtab.cli.config.DiffCommand;
@@ -138,6 +139,7 @@ public final class Main implements Callable<Integer> {
         commands.put("get", () -> new GetCommand(terminal));
         commands.put("set", () -> new SetCommand(terminal));
         commands.put("delete", () -> new DeleteCommand(terminal));
+        commands.put("allocate", () -> new AllocateCommand(terminal));
         commands.put("diff", () -> new DiffCommand(terminal));
         commands.put("apply", () -> new ApplyCommand(terminal));
         commands.put("edit", () -> new EditCommand(terminal));

@@ -62,6 +62,19 @@ class ApplyTest {
     }
 
     @Test
+    void allocateSendsItsOptionsAndPrintsTheValues() throws IOException {
+        server.answer(COMMIT, 200, """
+                {"changed": false, "targets": [], "allocated": [{"target": "sites", "path": "/p/cidr", "value": "10.0.0.0/25"}]}""");
+
+        CommandRun run =
+                place.run("allocate", "--server", server.url(), "--target", "sites", "/p/cidr", "--length", "25");
+
+        assertThat(run.out()).isEqualTo("nothing to change\nallocated /p/cidr = 10.0.0.0/25\n");
+        assertThat(JSON.readTree(server.last().body())).isEqualTo(JSON.readTree("""
+                {"operations": [{"operation": "allocate", "target": "sites", "path": "/p/cidr", "value": {"length": 25}}]}"""));
+    }
+
+    @Test
     void allFilesAreOneTransactionOnWhatThePlanWasMadeFor() throws IOException {
         CommandRun run = apply(place.withInput("y\n"), "one.yaml", "two.json");
 

@@ -42,7 +42,7 @@ public sealed interface Effect {
     /**
      * One operation of a transaction.
      *
-     * @param operation create, update, replace or delete
+     * @param operation create, update, replace, delete or allocate
      * @param value null for a delete
      */
     record Write(

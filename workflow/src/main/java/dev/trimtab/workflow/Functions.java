@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** What {@code call} can call, with the arguments of each. */
 final class Functions {
     /** Operations of {@code trimtab.set}, each with the path as its value. */
-    private static final List<String> OPERATIONS = List.of("create", "update", "replace", "delete");
+    private static final List<String> OPERATIONS = List.of("create", "update", "replace", "delete", "allocate");
+
+    private static final Set<String> WITHOUT_VALUE = Set.of("delete", "allocate");
     /** Arguments that are paths of nodes. */
-    static final List<String> PATHS = List.of("path", "create", "update", "replace", "delete");
+    static final List<String> PATHS = List.of("path", "create", "update", "replace", "delete", "allocate");
 
     private static final Map<String, Set<String>> ARGUMENTS = Map.of(
             "trimtab.get",
@@ -82,11 +84,13 @@ final class Functions {
         List<String> kinds =
                 OPERATIONS.stream().filter(operation.members()::containsKey).toList();
         faults.allowForNew(
-                operation, Set.of("target", "value", "create", "update", "replace", "delete"), "an operation");
+                operation,
+                Set.of("target", "value", "create", "update", "replace", "delete", "allocate"),
+                "an operation");
         faults.require(operation, "target");
         if (kinds.size() != 1) {
             faults.add(operation, "an operation has one of " + OPERATIONS + ", not " + kinds);
-        } else if (!kinds.getFirst().equals("delete")) {
+        } else if (!WITHOUT_VALUE.contains(kinds.getFirst())) {
             faults.require(operation, "value");
         }
     }
@@ -203,7 +207,7 @@ final class Functions {
             }
             String kind = kinds.getFirst();
             @Nullable JsonNode value = kind.equals("delete") ? null : operation.get("value");
-            if (value == null && !kind.equals("delete")) {
+            if (value == null && !WITHOUT_VALUE.contains(kind)) {
                 throw new IllegalArgumentException("operation '" + kind + "' has no 'value'");
             }
             writes.add(new Effect.Write(kind, text(operation, "target"), text(operation, kind), value));

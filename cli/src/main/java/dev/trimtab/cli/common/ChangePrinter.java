@@ -16,7 +16,7 @@ public final class ChangePrinter {
 
     public List<String> wouldChange(JsonNode change) {
         List<String> lines = difference(change.path("targets"));
-        return lines.isEmpty() ? List.of("nothing to change") : lines;
+        return ChangeText.withAllocated(lines.isEmpty() ? List.of("nothing to change") : lines, change);
     }
 
     public List<String> difference(JsonNode targets) {

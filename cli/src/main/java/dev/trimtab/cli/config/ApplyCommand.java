@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "",
             "  target: acme",
             "  path: /traffic-class[traffic-class-id=gold]    # all of the target when left out",
-            "  operation: update                              # or create, replace, delete; update when left out",
+            "  operation: update                              # or create, replace, delete, allocate; update when left out",
             "  value: {qci: 4, arp: 2}",
             "",
             "or a list of them, or an object with 'operations', as POST /api/v1/transactions takes it,",

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * One operation of {@code apply}, before its value has types.
  *
  * @param file the name of the file that it is from
- * @param kind create, update, replace or delete; the server refuses any other
+ * @param kind create, update, replace, delete or allocate; the server refuses any other
  */
 record FileOperation(
         String file,
@@ -82,7 +82,9 @@ record FileOperation(
         ObjectNode json =
                 Json.object().put("operation", kind).put("target", target).put("path", path.text());
         Node given = value;
-        if (given != null) {
+        if (given != null && kind.equals("allocate")) {
+            json.set("value", given.json()); // options, which are no value of the model
+        } else if (given != null) {
             Nulls nulls = kind.equals("update") ? Nulls.REFUSE : Nulls.DROP;
             json.set("value", InputFile.naming(file, () -> TypedValues.of(given, root.at(path), nulls)));
         }

@@ -26,12 +26,21 @@ public final class ChangeText {
     /** {@code transaction 7 committed} and a line for each target. */
     public static List<String> committed(JsonNode change) {
         if (!change.path("changed").asBoolean(true)) {
-            return List.of("nothing to change");
+            return withAllocated(List.of("nothing to change"), change);
         }
         List<String> lines = new ArrayList<>();
         lines.add("transaction " + Plain.of(change.path("transaction")) + " committed");
         change.path("targets").forEach(target -> lines.add("  " + target(target)));
-        return lines;
+        return withAllocated(lines, change);
+    }
+
+    /** The lines, and then one for each leaf that was allocated a value or kept its own. */
+    public static List<String> withAllocated(List<String> lines, JsonNode change) {
+        List<String> all = new ArrayList<>(lines);
+        change.path("allocated")
+                .forEach(one ->
+                        all.add("allocated " + Plain.of(one.path("path")) + " = " + Plain.of(one.path("value"))));
+        return all;
     }
 
     /** What became of a transaction at all its backends: {@code applied}, or {@code refused, undone by 8}. */

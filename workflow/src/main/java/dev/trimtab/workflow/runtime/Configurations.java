@@ -10,6 +10,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Configurations as workflows see them: plain JSON. */
 public final class Configurations {
@@ -90,8 +92,19 @@ public final class Configurations {
             case "create" -> new Operation.Create(target, path, value);
             case "update" -> new Operation.Update(target, path, value);
             case "replace" -> new Operation.Replace(target, path, value);
+            case "allocate" -> new Operation.Allocate(target, path, allocation(path, write.value()));
             default -> new Operation.Delete(target, path);
         };
+    }
+
+    private static Allocation allocation(Path path, @Nullable JsonNode options) {
+        try {
+            return options == null || options.isNull() || options.isMissingNode()
+                    ? Allocation.ANY
+                    : Allocation.parse(options.toString());
+        } catch (IllegalArgumentException e) {
+            throw new Failure.Malformed(path, path + ": " + e.getMessage()).asException();
+        }
     }
 
     static Map<TargetId, Revision> revisions(JsonNode expected) {

@@ -13,6 +13,7 @@ final class NotSent {
     static Omissions omissions() {
         return new Omissions()
                 .always("It is a label for people.", "display-name", "description")
+                .always("It says where the site's hardware is described.", "/site/provisioned")
                 .always("A template only gives values to new slices.", "/template")
                 .always(
                         "It is for monitoring, not for the core.",

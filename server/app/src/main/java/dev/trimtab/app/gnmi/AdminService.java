@@ -189,6 +189,7 @@ final class AdminService extends AdminGrpc.AdminImplBase {
             PickList list = core.picks()
                     .pick(
                             core.reads().read(Caller.principal(), Action.READ, target),
+                            () -> core.reads().all(Caller.principal(), Action.READ),
                             ModelMessages.wellFormed(() -> Path.parse(request.getPath())),
                             request.getPrefix(),
                             request.getLimit() == 0 ? PAGE_DEFAULT : request.getLimit());

@@ -11,6 +11,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.Path;
@@ -67,12 +68,18 @@ final class SetCall {
     /** An empty request needs no target. */
     private CommitResult commit(Principal principal, SetRequest request, SetOptions wanted) {
         GnmiPrefix prefix = GnmiPrefix.decode(request.getPrefix());
-        if (request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount() == 0) {
+        int count = request.getDeleteCount()
+                + request.getReplaceCount()
+                + request.getUpdateCount()
+                + wanted.getAllocateCount();
+        if (count == 0) {
             return transactions.commit(command(principal, List.of(), wanted), Context.current()::isCancelled);
         }
-        transactions.checkCount(request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount());
+        transactions.checkCount(count);
         RequestTarget target = requests.target(prefix);
-        Command command = command(principal, operations(target.id(), prefix, request), wanted);
+        List<Operation> operations = operations(target.id(), prefix, request);
+        wanted.getAllocateList().forEach(one -> operations.add(allocation(target.id(), prefix, one)));
+        Command command = command(principal, operations, wanted);
         return target.explain(() -> transactions.commit(command, Context.current()::isCancelled));
     }
 
@@ -95,6 +102,15 @@ final class SetCall {
             operations.add(new Operation.Update(target, path, value(path, update)));
         }
         return operations;
+    }
+
+    private static Operation allocation(TargetId target, GnmiPrefix prefix, dev.trimtab.proto.v1.Allocation wanted) {
+        var path = prefix.resolve(wanted.getPath());
+        try {
+            return new Operation.Allocate(target, path, new Allocation(wanted.getPool(), wanted.getLength()));
+        } catch (IllegalArgumentException e) {
+            throw new Failure.Malformed(path, path + ": " + e.getMessage()).asException();
+        }
     }
 
     /** Names the path, which the codec does not know. */

@@ -42,9 +42,18 @@ final class SetOutcomes {
         List<TargetResult> answers = waits
                 ? backends.await(result, wait(options), options.getUndoIfRefused() ? principal : null)
                 : List.of();
-        var outcome = SetOutcome.newBuilder().setTransaction(result.index());
+        var outcome = withAllocated(result).setTransaction(result.index());
         addTargets(outcome, result, answers);
         return outcome.build();
+    }
+
+    private static SetOutcome.Builder withAllocated(CommitResult result) {
+        var outcome = SetOutcome.newBuilder();
+        result.allocated()
+                .forEach(one -> outcome.addAllocatedBuilder()
+                        .setPath(GnmiPaths.encode(one.path()))
+                        .setValue(one.value()));
+        return outcome;
     }
 
     private Duration wait(SetOptions options) {
@@ -80,7 +89,7 @@ final class SetOutcomes {
     }
 
     private SetOutcome preview(CommitResult result) {
-        var outcome = SetOutcome.newBuilder();
+        var outcome = withAllocated(result);
         addTargets(outcome, result, List.of());
         new TreeMap<>(result.targets())
                 .forEach((target, change) -> change.migrated()

@@ -802,6 +802,17 @@ paths:
                       properties:
                         path: {type: string}
                         value: {type: string}
+                  other-targets:
+                    type: array
+                    description: References between targets. Left out where there are none, and for an earlier revision.
+                    items:
+                      title: TargetReference
+                      type: object
+                      required: [target, path, value]
+                      properties:
+                        target: {type: string}
+                        path: {type: string}
+                        value: {type: string}
                   more: {type: boolean, description: Whether there are others besides.}
   /api/v1/search:
     get:
@@ -2089,7 +2100,7 @@ components:
                   type: object
                   required: [operation, target, path]
                   properties:
-                    operation: {type: string, enum: [create, update, replace, delete]}
+                    operation: {type: string, enum: [create, update, replace, delete, allocate]}
                     target: {type: string}
                     path: {type: string}
                     value: {$ref: '#/components/schemas/Value'}
@@ -2138,8 +2149,10 @@ components:
       properties:
         operation:
           type: string
-          enum: [create, update, replace, delete]
-          description: Create fails where something is there; update merges the value; replace makes it exactly the value.
+          enum: [create, update, replace, delete, allocate]
+          description: >-
+            Create fails where something is there; update merges the value; replace makes it exactly the value. Allocate gives a leaf
+            the next free value of its pool, after the other operations; its optional value is an object with `pool` and `length`.
         target: {type: string}
         path: {type: string, description: 'With keys, such as /site[site-id=berlin].'}
         value: {$ref: '#/components/schemas/Value'}
@@ -2171,7 +2184,7 @@ components:
       required: [number, operation, target, path]
       properties:
         number: {type: integer, description: Stays when others are taken out.}
-        operation: {type: string, enum: [create, update, replace, delete]}
+        operation: {type: string, enum: [create, update, replace, delete, allocate]}
         target: {type: string}
         path: {type: string}
         value: {$ref: '#/components/schemas/Value'}

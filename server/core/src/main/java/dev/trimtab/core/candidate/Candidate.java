@@ -23,10 +23,16 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
  *
  * @param id of its proposal
  * @param reads what it depends on and does not change: {@code system}, which says what targets there are and of which models, and
- *     targets that are already as the command wants them
+ *     targets that are already as the command wants them, and targets that it checked references against
+ * @param needsSameSystem whether any change of {@code system} outdates it, such as a new target that may refer to what it deletes
  */
 public record Candidate(
-        UUID id, PendingCommand pending, Map<TargetId, Part> parts, Map<TargetId, Base> reads, ModelChanges models) {
+        UUID id,
+        PendingCommand pending,
+        Map<TargetId, Part> parts,
+        Map<TargetId, Base> reads,
+        boolean needsSameSystem,
+        ModelChanges models) {
 
     /**
      * One target's share.
@@ -89,7 +95,7 @@ public record Candidate(
                 busy.put(target, part);
             }
         });
-        return new Candidate(id, pending, busy, others, models);
+        return new Candidate(id, pending, busy, others, needsSameSystem, models);
     }
 
     public Map<TargetId, TargetChange> changes() {
@@ -111,12 +117,12 @@ public record Candidate(
 
     /** The same, where the targets have changed since it was built, but none of its own. */
     public Candidate withSystem(Base present) {
-        if (isOfSystem()) {
+        if (isOfSystem() || needsSameSystem) {
             return this;
         }
         Map<TargetId, Base> others = new HashMap<>(reads);
         others.put(TargetId.SYSTEM, present);
-        return new Candidate(id, pending, parts, others, models);
+        return new Candidate(id, pending, parts, others, needsSameSystem, models);
     }
 
     public Proposal proposal(byte[] payload) {

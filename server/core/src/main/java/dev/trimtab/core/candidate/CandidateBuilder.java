@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
@@ -16,6 +17,7 @@ import dev.trimtab.engine.tree.KeptSecrets;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.tree.TreeFootprint;
 import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.engine.validation.Link;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -27,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
@@ -51,6 +52,8 @@ public final class CandidateBuilder {
     private final ModelChanges models;
     private final CatalogChanges targets;
     private final Map<TargetId, Candidate.Part> parts = new LinkedHashMap<>();
+    private final Map<TargetId, List<Link>> written = new HashMap<>();
+    private final LinkCheck links;
 
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
         this(catalogs, trees, pending, new Mistakes(pending.command()));
@@ -65,6 +68,11 @@ public final class CandidateBuilder {
         this.systemBase = trees.require(TargetId.SYSTEM).ground().base();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
+        this.links = new LinkCheck(
+                trees,
+                targets,
+                parts,
+                target -> catalogs.authorizer().decide(pending.command().principal(), Action.READ, target));
     }
 
     /**
@@ -93,7 +101,28 @@ public final class CandidateBuilder {
                 .forEach((target, revision) -> attempt(target, () -> checkRevision(target, revision)));
         pending.answers().requireAll();
         mistakes.failIfAny();
-        return new Candidate(trees.nextProposal(), pending, parts, Map.of(TargetId.SYSTEM, systemBase), models);
+        checkLinks();
+        Map<TargetId, Base> reads = new HashMap<>(links.reads());
+        reads.put(TargetId.SYSTEM, systemBase);
+        return new Candidate(
+                trees.nextProposal(),
+                pending,
+                parts,
+                reads,
+                links.readsAllTargets() || links.reads().containsKey(TargetId.SYSTEM),
+                models);
+    }
+
+    /** References between targets are checked last, on what all targets come to. */
+    private void checkLinks() {
+        written.forEach(links::checkWritten);
+        links.checkRemoved(models::all);
+        links.violations()
+                .forEach((target, found) -> mistakes.add(
+                        target,
+                        steps.getOrDefault(target, List.of()),
+                        new Failure.Invalid(target, List.copyOf(found))));
+        mistakes.failIfAny();
     }
 
     /** Notes what is wrong with a target, so that the others are looked at too. */
@@ -139,13 +168,12 @@ public final class CandidateBuilder {
     }
 
     private void part(TargetId target, WorkingTree tree, List<Operation> operations) {
-        LoadedModel model = tree.served().model();
-        Optional<Plugin> plugin = plugins.find(model.id());
+        Optional<Plugin> plugin = plugins.find(tree.served().model().id());
         plugin.ifPresent(Plugin::requireAvailable);
         List<Step> own = steps(tree, operations);
         mistakes.failIfAny(target);
         steps.put(target, own);
-        Candidate.Part part = finish(tree, draft -> change(target, model, own, draft), payload(target, own));
+        Candidate.Part part = finish(tree, own);
         plugin.ifPresent(one -> ask(one, part));
         parts.put(target, part);
     }
@@ -186,6 +214,7 @@ public final class CandidateBuilder {
         switch (step) {
             case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
             case Step.Check check -> check.requireHolds(model, draft);
+            case Step.Allocate allocate -> TreeEdits.createParents(draft, model, allocate.at());
             case Step.Write write -> {
                 KeptSecrets kept = KeptSecrets.of(draft, write.at(), write.node());
                 if (!kept.violations().isEmpty()) {
@@ -200,7 +229,7 @@ public final class CandidateBuilder {
 
     private static void write(Step.Write step, LoadedModel model, TreeDraft draft) {
         switch (step.operation()) {
-            case Operation.Replace _ -> TreeEdits.put(draft, model, step.at(), step.node());
+            case Operation.Replace _, Operation.Allocate _ -> TreeEdits.put(draft, model, step.at(), step.node());
             case Operation.Update _ -> TreeEdits.merge(draft, model, step.at(), step.node());
             case Operation.Create create -> {
                 if (draft.read(step.at().id()).isPresent()) {
@@ -213,10 +242,16 @@ public final class CandidateBuilder {
         }
     }
 
-    private Candidate.Part finish(WorkingTree tree, Consumer<TreeDraft> changes, Payload payload) {
+    private Candidate.Part finish(WorkingTree tree, List<Step> own) {
+        TargetId target = tree.target();
+        LoadedModel model = tree.served().model();
         WorkingTree.Ground ground = tree.ground();
         try {
-            ValidatedChange settled = ValidatedChange.of(ground, changes, payload);
+            List<Step> all = new ArrayList<>(own);
+            all.addAll(Allocations.resolve(ground, own, draft -> change(target, model, own, draft), mistakes));
+            ValidatedChange settled =
+                    ValidatedChange.of(ground, draft -> change(target, model, all, draft), payload(target, all));
+            written.put(target, settled.verdict().links());
             violations.addAll(settled.violations());
             failIfInvalid(tree.target());
             return part(

@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.catalog.ModelBounds;
 import dev.trimtab.core.catalog.ModelCatalog;
 import dev.trimtab.core.catalog.TargetCatalog;
@@ -8,11 +9,17 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.model.Violation;
 import java.util.List;
 
-/** What the target {@code system} says of models and targets, and what serves the models. Thread-safe. */
-public record Catalogs(Models models, Plugins plugins, ModelCatalog added, TargetCatalog targets, ModelBounds bounds) {
-    public static Catalogs of(Models models, Plugins plugins, ModelBounds bounds) {
+/** What the target {@code system} says of models and targets, and what serves the models, and who may see the targets. Thread-safe. */
+public record Catalogs(
+        Models models,
+        Plugins plugins,
+        ModelCatalog added,
+        TargetCatalog targets,
+        ModelBounds bounds,
+        Authorizer authorizer) {
+    public static Catalogs of(Models models, Plugins plugins, ModelBounds bounds, Authorizer authorizer) {
         var system = models.system();
-        return new Catalogs(models, plugins, new ModelCatalog(system), new TargetCatalog(system), bounds);
+        return new Catalogs(models, plugins, new ModelCatalog(system), new TargetCatalog(system), bounds, authorizer);
     }
 
     /** For one candidate. */

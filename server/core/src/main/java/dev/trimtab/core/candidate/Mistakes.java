@@ -97,7 +97,7 @@ public final class Mistakes {
     }
 
     private static List<Mistake> sorted(Stream<Mistake> mistakes) {
-        return mistakes.sorted(BY_OPERATION).toList();
+        return mistakes.distinct().sorted(BY_OPERATION).toList();
     }
 
     boolean has(TargetId target) {

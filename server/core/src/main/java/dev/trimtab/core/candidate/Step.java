@@ -32,6 +32,7 @@ public sealed interface Step {
         return switch (this) {
             case Remove remove -> remove.operation().path();
             case Check check -> check.at().path();
+            case Allocate allocate -> allocate.at().path();
             case Write write -> write.at().path();
         };
     }
@@ -67,6 +68,9 @@ public sealed interface Step {
             });
         }
     }
+
+    /** A leaf whose value {@link Allocations} chooses. */
+    record Allocate(Operation.Allocate operation, Instance at) implements Step {}
 
     /** A value for one node, with the annotations in it. */
     record Write(Operation operation, Instance at, NormalizedNode node, List<MapEntryNode> annotations)
@@ -121,6 +125,7 @@ public sealed interface Step {
                 yield new Remove(delete, path);
             }
             case Operation.Require require -> new Check(require, PathResolver.resolve(model, path, violations));
+            case Operation.Allocate allocate -> new Allocate(allocate, PathResolver.resolve(model, path, violations));
             case Operation.Replace(var _, var _, Value value) ->
                 write(operation, PathResolver.resolve(model, path, violations), model, root, value, violations);
             case Operation.Update(var _, var _, Value value) ->

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -61,6 +62,10 @@ final class ChangeSetCodec {
             case Operation.Create(var _, var _, Value value) -> write("create", value, out);
             case Operation.Update(var _, var _, Value value) -> write("update", value, out);
             case Operation.Replace(var _, var _, Value value) -> write("replace", value, out);
+            case Operation.Allocate(var _, var _, Allocation wanted) -> {
+                out.writeStringField("operation", "allocate");
+                out.writeStringField("value", wanted.json());
+            }
             case Operation.Delete _ -> out.writeStringField("operation", "delete");
             case Operation.Require _ -> throw new IllegalStateException("a condition is no change");
         }
@@ -160,6 +165,9 @@ final class ChangeSetCodec {
         String kind = text("operation", texts);
         if (kind.equals("delete")) {
             return new Operation.Delete(target, path);
+        }
+        if (kind.equals("allocate")) {
+            return new Operation.Allocate(target, path, Allocation.parse(text("value", texts)));
         }
         boolean strict = texts.containsKey("strict");
         var value = new Value.Json(text(strict ? "strict" : "value", texts).getBytes(StandardCharsets.UTF_8), strict);

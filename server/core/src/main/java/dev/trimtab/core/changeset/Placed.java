@@ -74,6 +74,7 @@ record Placed(
                 new Operation.Update(target, path, requireNonNull(value));
             case Operation.Replace(var target, var _, var _) ->
                 new Operation.Replace(target, path, requireNonNull(value));
+            case Operation.Allocate(var target, var _, var wanted) -> new Operation.Allocate(target, path, wanted);
             case Operation.Delete(var target, var _) -> new Operation.Delete(target, path);
             case Operation.Require(var target, var _, var condition) -> new Operation.Require(target, path, condition);
         };
@@ -224,6 +225,9 @@ record Placed(
     boolean replaces(Placed earlier) {
         if (keepsSecrets()) {
             return false; // they may be in the earlier one
+        }
+        if (operation instanceof Operation.Allocate) {
+            return earlier.operation instanceof Operation.Allocate; // a value that was written may be kept
         }
         return isWhole()
                 || (earlier.operation instanceof Operation.Update

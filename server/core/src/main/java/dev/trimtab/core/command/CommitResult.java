@@ -3,6 +3,7 @@ package dev.trimtab.core.command;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,14 +12,24 @@ import java.util.Map;
  * @param index the transaction; 0 when nothing changed or the command was a dry run
  * @param time when it was committed
  * @param targets the targets it changed; empty when nothing changed
+ * @param allocated the values of its allocations, in their order, as far as the principal may read them
  */
-public record CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
+public record CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets, List<Allocated> allocated) {
     public CommitResult {
         targets = Map.copyOf(targets);
+        allocated = List.copyOf(allocated);
+    }
+
+    public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
+        this(index, time, targets, List.of());
+    }
+
+    public CommitResult withAllocated(List<Allocated> values) {
+        return new CommitResult(index, time, targets, values);
     }
 
     public CommitResult withTargets(Map<TargetId, TargetChange> others) {
-        return new CommitResult(index, time, others);
+        return new CommitResult(index, time, others, allocated);
     }
 
     /** The revision a target came to; for a dry run, would have come to. */

@@ -2,6 +2,7 @@ package dev.trimtab.core.command;
 
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -31,6 +32,12 @@ public sealed interface Operation {
 
     /** Makes the node exactly {@code value}; a failure when it exists already. */
     record Create(TargetId target, Path path, Value value) implements Operation {}
+
+    /**
+     * Gives a leaf the next free value of its pool, unless it has a value from that pool. Creates what is missing above the leaf. The
+     * value is chosen after all other operations of the command.
+     */
+    record Allocate(TargetId target, Path path, Allocation wanted) implements Operation {}
 
     /**
      * Changes nothing; a failure unless the node exists, or a condition holds there.

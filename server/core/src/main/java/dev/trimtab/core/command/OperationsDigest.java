@@ -53,6 +53,8 @@ public final class OperationsDigest {
             case Operation.Replace replace -> write(2, replace.value());
             case Operation.Update update -> write(3, update.value());
             case Operation.Create create -> write(4, create.value());
+            case Operation.Allocate allocate ->
+                write(7, new Value.Text(allocate.wanted().json()));
         }
         write(operation.target().value());
         write(operation.path().toString());

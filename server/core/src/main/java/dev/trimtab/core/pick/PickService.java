@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Finds what a leaf may get: what a principal may not read is not offered. Thread-safe; blocks while a plugin is asked. */
 public final class PickService {
@@ -33,6 +34,7 @@ public final class PickService {
      * Values for a leaf or leaf-list, which need not exist.
      *
      * @param visible the target as somebody sees it, perhaps with changes that are not committed
+     * @param all every target as the same principal sees it; asked only for a reference to another target
      * @param leaf with all its keys
      * @param prefix what the values begin with; empty for any
      * @param limit 1 to {@link #LIMIT_MAX}
@@ -40,7 +42,8 @@ public final class PickService {
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound} for what is hidden, {@code UnknownNode}, {@code
      *     Malformed} for what is no leaf, {@code Unavailable} when the model's code is asked and does not answer
      */
-    public PickList pick(VisibleTarget visible, Path leaf, String prefix, int limit) {
+    public PickList pick(
+            VisibleTarget visible, Supplier<List<VisibleTarget>> all, Path leaf, String prefix, int limit) {
         if (limit < 1 || limit > LIMIT_MAX) {
             throw new Failure.Malformed(leaf, "limit is " + limit + "; it must be 1 to " + LIMIT_MAX).asException();
         }
@@ -56,12 +59,18 @@ public final class PickService {
         List<PickedValue> values = plugin.filter(one -> one.picked().contains(schema.path()))
                 .map(one -> one.pick(
                         visible.view().snapshot().target(), instance.path(), prefix, limit + 1, config(visible)))
-                .orElseGet(
-                        () -> new TypeValues(visible, instance).of(schema.type().definition()));
+                .orElseGet(() -> ofModel(visible, all, instance));
         if (values.isEmpty()) {
             plugin.ifPresent(Plugin::requireAvailable); // it may be one that knew some
         }
         return list(values, prefix, limit);
+    }
+
+    private static List<PickedValue> ofModel(VisibleTarget visible, Supplier<List<VisibleTarget>> all, Instance leaf) {
+        List<PickedValue> elsewhere = new LinkValues(visible, all).of(leaf);
+        return elsewhere.isEmpty()
+                ? new TypeValues(visible, leaf).of(leaf.schema().type().definition())
+                : elsewhere;
     }
 
     private static String config(VisibleTarget visible) {

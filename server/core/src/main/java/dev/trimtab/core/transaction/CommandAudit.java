@@ -46,6 +46,7 @@ record CommandAudit(Audit audit) {
             case Operation.Delete _ -> "delete";
             case Operation.Replace _ -> "replace";
             case Operation.Update _ -> "update";
+            case Operation.Allocate _ -> "allocate";
             case Operation.Create _ -> "create";
             case Operation.Require _ -> "require";
         };

@@ -76,6 +76,7 @@ public final class TransactionService implements AutoCloseable {
 
     private final ConfigStore store;
     private final DryRunChanges dryRuns;
+    private final AllocatedValues allocated;
     private final EarlierTargets earlierTargets;
     private final Models models;
     private final VisibleFailures failures;
@@ -110,6 +111,7 @@ public final class TransactionService implements AutoCloseable {
         this.audit = new CommandAudit(audit);
         this.store = store;
         this.dryRuns = new DryRunChanges(new VisibleChanges(models, authorizer), targets, authorizer);
+        this.allocated = new AllocatedValues(models, targets, authorizer);
         this.earlierTargets = new EarlierTargets(store, models);
         this.models = models;
         this.failures = new VisibleFailures(authorizer);
@@ -118,7 +120,7 @@ public final class TransactionService implements AutoCloseable {
         this.settings = settings;
         this.committer = new Committer(
                 store,
-                Catalogs.of(models, plugins, settings.models()),
+                Catalogs.of(models, plugins, settings.models(), authorizer),
                 targets,
                 clock,
                 new IdempotencyKeys(settings.idempotencyKeysMax()),
@@ -207,7 +209,8 @@ public final class TransactionService implements AutoCloseable {
         for (int i = 0; i <= settings.preparationsMax(); i++) {
             var pending = new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>());
             try {
-                CommitResult result = queue.commit(pending);
+                CommitResult committed = queue.commit(pending);
+                CommitResult result = committed.withAllocated(allocated.of(command, committed.targets()));
                 return command.dryRun() ? result.withTargets(dryRuns.of(command, result.targets())) : result;
             } catch (UnansweredException e) {
                 if (abandoned.getAsBoolean()) {

@@ -31,6 +31,11 @@ record VisibleFailures(Authorizer authorizer) {
     /** How a violation of {@code unique} names the other entry. */
     private static final Pattern OTHER_ENTRY = Pattern.compile("(has the same [^/]* as )(/.*)", Pattern.DOTALL);
 
+    /** How the rules {@code exclusive}, {@code disjoint} and {@code inside} name the other leaf, and its value. */
+    private static final Pattern OTHER_LEAF = Pattern.compile(
+            "(.*?: it (?:is taken|overlaps|is not in|is the network or broadcast address of))(?: \\S+)? at (/.*)",
+            Pattern.DOTALL);
+
     FailureException of(Principal principal, FailureException thrown) {
         if (thrown instanceof MistakesException all) {
             return new MistakesException(of(principal, all.failure()), of(principal, all.mistakes()));
@@ -81,6 +86,10 @@ record VisibleFailures(Authorizer authorizer) {
         Matcher other = OTHER_ENTRY.matcher(message);
         if (violation.rule().equals("unique") && other.matches() && !mayRead(reader, other.group(2))) {
             message = other.group(1) + SOMEWHERE;
+        }
+        Matcher leaf = OTHER_LEAF.matcher(message);
+        if (leaf.matches() && !mayRead(reader, leaf.group(2))) {
+            message = leaf.group(1) + (leaf.group(1).endsWith("taken") ? "" : " the prefix") + " at " + SOMEWHERE;
         }
         for (Path path : hidden) { // the message of a plugin may name any place
             message = message.replace(path.toString(), SOMEWHERE);

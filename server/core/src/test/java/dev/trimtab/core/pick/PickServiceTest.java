@@ -156,7 +156,7 @@ class PickServiceTest {
     }
 
     private static PickList pick(Principal principal, Path leaf, String prefix, int limit) {
-        return PICKS.pick(reads.read(principal, Action.READ, HOUSE), leaf, prefix, limit);
+        return PICKS.pick(reads.read(principal, Action.READ, HOUSE), List::of, leaf, prefix, limit);
     }
 
     private static Failure failure(Principal principal, String path, int limit) {

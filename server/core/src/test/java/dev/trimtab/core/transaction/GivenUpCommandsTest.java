@@ -5,6 +5,7 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
@@ -86,7 +87,11 @@ class GivenUpCommandsTest {
     void commandBuiltOnOneWhoseCallerHasLeftIsBuiltAgain() {
         var committer = new Committer(
                 server.store(),
-                Catalogs.of(MODELS, Plugins.NONE, TransactionSettings.DEFAULT.models()),
+                Catalogs.of(
+                        MODELS,
+                        Plugins.NONE,
+                        TransactionSettings.DEFAULT.models(),
+                        (_, _, _) -> PolicyDecision.EVERYTHING),
                 new Targets(new ChangeFeed(100)),
                 Clock.systemUTC(),
                 new IdempotencyKeys(0),

@@ -5,6 +5,7 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Catalogs;
@@ -101,7 +102,11 @@ class IdempotencyTest {
     void requestThatIsRepeatedBeforeTheFirstIsCommittedGetsItsResult() {
         var committer = new Committer(
                 server.store(),
-                Catalogs.of(MODELS, Plugins.NONE, TransactionSettings.DEFAULT.models()),
+                Catalogs.of(
+                        MODELS,
+                        Plugins.NONE,
+                        TransactionSettings.DEFAULT.models(),
+                        (_, _, _) -> PolicyDecision.EVERYTHING),
                 new Targets(new ChangeFeed(100)),
                 Clock.systemUTC(),
                 new IdempotencyKeys(10),

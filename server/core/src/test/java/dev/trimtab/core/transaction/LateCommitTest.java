@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
@@ -125,7 +126,11 @@ class LateCommitTest {
     private Committer committer() {
         return new Committer(
                 store,
-                Catalogs.of(MODELS, Plugins.NONE, TransactionSettings.DEFAULT.models()),
+                Catalogs.of(
+                        MODELS,
+                        Plugins.NONE,
+                        TransactionSettings.DEFAULT.models(),
+                        (_, _, _) -> PolicyDecision.EVERYTHING),
                 new Targets(new ChangeFeed(100)),
                 Clock.systemUTC(),
                 new IdempotencyKeys(0),

@@ -5,6 +5,7 @@ import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
@@ -58,7 +59,11 @@ class PipelineTest {
     private boolean isWritingRefused;
     private final Committer committer = new Committer(
             StoreWithCommit.of(memory, this::write),
-            Catalogs.of(TestModels.all(), Plugins.NONE, TransactionSettings.DEFAULT.models()),
+            Catalogs.of(
+                    TestModels.all(),
+                    Plugins.NONE,
+                    TransactionSettings.DEFAULT.models(),
+                    (_, _, _) -> PolicyDecision.EVERYTHING),
             new Targets(new ChangeFeed(100)),
             Clock.systemUTC(),
             new IdempotencyKeys(10),

@@ -213,7 +213,7 @@ public final class TreeEdits {
     }
 
     /** Merges the list entries and presence containers above {@code at}, which yangtools does not create by itself. */
-    private static void createParents(TreeDraft m, LoadedModel model, Instance at) {
+    public static void createParents(TreeDraft m, LoadedModel model, Instance at) {
         YangInstanceIdentifier id = YangInstanceIdentifier.of();
         SchemaNode node = model.root();
         List<PathArgument> steps = at.id().getPathArguments();

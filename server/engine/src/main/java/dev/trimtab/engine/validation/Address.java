@@ -6,6 +6,7 @@ import dev.trimtab.engine.xpath.XSchema;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.PathArgument;
@@ -57,6 +58,30 @@ final class Address {
             }
         }
         return node;
+    }
+
+    /** The instance of {@code schema} at {@code id}. What does not exist on the way, the node included, is supposed to. */
+    static XNode suppose(XNode root, XSchema schema, YangInstanceIdentifier id) {
+        XSchema above = schema.parent();
+        if (above == null) {
+            return root;
+        }
+        XNode parent = suppose(root, above, id);
+        XNode found = schema.repeats() ? entry(parent, schema, entryOf(schema, id)) : parent.firstChild(schema);
+        return found == null ? parent.supposed(schema) : found;
+    }
+
+    /** The step of {@code id} that names the entry of a list on its way. */
+    private static PathArgument entryOf(XSchema list, YangInstanceIdentifier id) {
+        int listsAbove = 0;
+        for (XSchema at = list.parent(); at != null; at = at.parent()) {
+            listsAbove += at.repeats() ? 1 : 0;
+        }
+        return id.getPathArguments().stream()
+                .filter(NodeIdentifierWithPredicates.class::isInstance)
+                .skip(listsAbove)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static @Nullable XNode entry(XNode parent, XSchema child, PathArgument entry) {

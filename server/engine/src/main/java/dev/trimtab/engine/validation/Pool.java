@@ -42,6 +42,14 @@ record Pool(XSchema leaf, List<Claim> claims, List<Containment> containments) {
                 };
     }
 
+    /** Whether it is an integer that is used once, or an address or prefix. A key cannot be allocated: it is part of its own path. */
+    boolean canAllocate() {
+        boolean hasPool = isInteger(leaf)
+                ? !claims.isEmpty()
+                : !containments.isEmpty() || claims.stream().anyMatch(Claim::isPrefix);
+        return hasPool && !leaf.node().isKey() && !leaf.node().isSecret();
+    }
+
     boolean isEmpty() {
         return claims.isEmpty() && containments.isEmpty();
     }

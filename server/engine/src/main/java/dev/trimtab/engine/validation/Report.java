@@ -25,6 +25,7 @@ final class Report {
     private final Predicate<Violation> wanted;
     private final List<Violation> violations = new ArrayList<>();
     private final Set<XNode> withered = new LinkedHashSet<>();
+    private final List<Link> links = new ArrayList<>();
 
     Report() {
         this(_ -> true);
@@ -56,6 +57,10 @@ final class Report {
         }
     }
 
+    void add(Link link) {
+        links.add(link);
+    }
+
     /** Reports a stored node that may not exist. */
     void addWithered(XNode node, String message) {
         withered.add(node);
@@ -72,7 +77,7 @@ final class Report {
                 .filter(node -> !isBelowWithered(node))
                 .map(Paths::instance)
                 .collect(Collectors.toUnmodifiableSet());
-        return new Verdict(violations.stream().sorted(ORDER).toList(), topmost, indexes);
+        return new Verdict(violations.stream().sorted(ORDER).toList(), topmost, indexes, links);
     }
 
     private boolean isBelowWithered(XNode node) {

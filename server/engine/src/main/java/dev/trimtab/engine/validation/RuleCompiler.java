@@ -1,5 +1,6 @@
 package dev.trimtab.engine.validation;
 
+import dev.trimtab.engine.schema.ConstraintStatement;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
@@ -45,7 +46,10 @@ final class RuleCompiler {
         ReferenceRules.add(node, xpaths, requireInstance, rules);
         UniqueRules.of(node, xpaths).forEach(rules::add);
         if (node.kind() == SchemaNode.Kind.LEAF) {
-            rules.add(Pool.compile(new Operands(node, xpaths), claims, rules));
+            var operands = new Operands(node, xpaths);
+            rules.add(Pool.compile(operands, claims, rules));
+            ConstraintStatement.of(node.node(), "refers-to")
+                    .forEach(statement -> rules.add(new LinkRule(statement, operands, rules)));
         }
         node.children().forEach(this::addAll);
     }

@@ -39,6 +39,7 @@ final class RuleIndex {
     private final List<Identifying> identifying;
     private final ImpliedNodes implied;
     private final Map<SchemaNode, Pool> pools;
+    private final List<LinkRule> links;
 
     /**
      * A rule about instances anywhere in the tree.
@@ -47,7 +48,9 @@ final class RuleIndex {
      */
     record Identifying(Rule rule, KeyIndex index) {}
 
-    private RuleIndex(List<Task> tasks, List<Identifying> identifying, Map<SchemaNode, Pool> pools) {
+    private RuleIndex(
+            List<Task> tasks, List<Identifying> identifying, Map<SchemaNode, Pool> pools, List<LinkRule> links) {
+        this.links = List.copyOf(links);
         this.pools = Map.copyOf(pools);
         tasks.forEach(this::add);
         this.identifying = List.copyOf(identifying);
@@ -63,6 +66,7 @@ final class RuleIndex {
         private final List<Task> tasks = new ArrayList<>();
         private final List<Identifying> identifying = new ArrayList<>();
         private final Map<SchemaNode, Pool> pools = new HashMap<>();
+        private final List<LinkRule> links = new ArrayList<>();
 
         /** @param existence says what the existence of the instances of a node depends on */
         Builder(Function<XSchema, XPath.Dependencies> existence) {
@@ -87,12 +91,16 @@ final class RuleIndex {
             }
         }
 
+        void add(LinkRule link) {
+            links.add(link);
+        }
+
         void addIdentifying(Rule rule, KeyIndex index) {
             identifying.add(new Identifying(rule, index));
         }
 
         RuleIndex build() {
-            return new RuleIndex(tasks, identifying, pools);
+            return new RuleIndex(tasks, identifying, pools, links);
         }
     }
 
@@ -170,6 +178,10 @@ final class RuleIndex {
     /** What says which values of a leaf are free; null if the model says nothing. */
     @Nullable Pool pool(SchemaNode leaf) {
         return pools.get(leaf);
+    }
+
+    List<LinkRule> links() {
+        return links;
     }
 
     int slots() {

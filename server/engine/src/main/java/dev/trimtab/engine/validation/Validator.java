@@ -14,6 +14,7 @@ import dev.trimtab.model.Violation;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
@@ -30,10 +31,12 @@ public final class Validator {
 
     private final XSchema schema;
     private final RuleIndex index;
+    private final Links links;
 
     private Validator(XSchema schema, RuleIndex index) {
         this.schema = schema;
         this.index = index;
+        this.links = new Links(schema, index.links());
     }
 
     /**
@@ -143,6 +146,19 @@ public final class Validator {
                 index.implied(), new XTree(schema, before).root(), new XTree(schema, after).root(), edited);
     }
 
+    /** The model's references to other targets. */
+    public Links links() {
+        return links;
+    }
+
+    @Nullable Pool pool(SchemaNode leaf) {
+        return index.pool(leaf);
+    }
+
+    XNode cursor(NormalizedNode root) {
+        return new XTree(schema, root).root();
+    }
+
     private Verdict validate(ConstraintIndexes known, DataTreeCandidate candidate, boolean check) {
         if (!candidate.getRootPath().isEmpty()) {
             throw new IllegalArgumentException("a change of a subtree: " + candidate.getRootPath());
@@ -151,7 +167,7 @@ public final class Validator {
         NormalizedNode before = changed.dataBefore();
         NormalizedNode after = changed.dataAfter();
         if (after == null) {
-            return new Verdict(List.of(), Set.of(), ConstraintIndexes.empty(index.slots()));
+            return new Verdict(List.of(), Set.of(), ConstraintIndexes.empty(index.slots()), List.of());
         }
         if (before == null || ((ContainerNode) before).isEmpty()) {
             return validateAll(after, check);

@@ -13,10 +13,12 @@ import java.util.Set;
  *     among the violations too. Who finds that nobody wrote them in this change may delete them and ask again (RFC 7950 section
  *     8.2)
  * @param indexes what is known about the tree that was validated
+ * @param links the references to other targets that the change touches; the caller checks that their entries exist
  */
-public record Verdict(List<Violation> violations, Set<Instance> withered, ConstraintIndexes indexes) {
+public record Verdict(List<Violation> violations, Set<Instance> withered, ConstraintIndexes indexes, List<Link> links) {
     public Verdict {
         violations = List.copyOf(violations);
+        links = List.copyOf(links);
         withered = Set.copyOf(withered);
     }
 }

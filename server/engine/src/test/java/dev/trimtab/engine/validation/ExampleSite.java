@@ -70,6 +70,12 @@ final class ExampleSite {
         commit(change(path, json));
     }
 
+    void putUnchecked(String path, String json) {
+        DataTreeCandidate candidate = change(path, json);
+        tree.commit(candidate);
+        indexes = VALIDATOR.follow(indexes, candidate);
+    }
+
     private void commit(DataTreeCandidate candidate) {
         Verdict verdict = VALIDATOR.validate(indexes, candidate);
         if (!verdict.violations().isEmpty()) {

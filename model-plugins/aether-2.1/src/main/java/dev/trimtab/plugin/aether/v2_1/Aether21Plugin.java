@@ -20,7 +20,9 @@ public final class Aether21Plugin implements ModelPlugin {
                             "onf-site",
                             "onf-template",
                             "onf-traffic-class",
+                            "trimtab-aether",
                             "trimtab-subscribers")
+                    .imported("yang/aether/2.1.0", "trimtab-constraints")
                     .imported("META-INF/yang", "ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15")
                     .sources());
 

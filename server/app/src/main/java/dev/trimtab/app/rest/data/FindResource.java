@@ -14,6 +14,7 @@ import dev.trimtab.core.reference.References;
 import dev.trimtab.core.search.SearchResult;
 import dev.trimtab.core.search.SearchService;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.validation.Validator;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import java.util.List;
@@ -34,13 +35,24 @@ public final class FindResource {
     public void references(Context ctx, Principal principal) {
         Query query = Query.of(ctx, Configurations.OF_ONE, "path");
         TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        References found = references.find(configurations.one(query, principal, target), query.path("path"));
+        VisibleTarget visible = configurations.one(query, principal, target);
+        References found = references.find(visible, query.path("path"));
         ObjectNode body = Json.object();
         ArrayNode list = body.putArray("references");
         found.found()
                 .forEach(one ->
                         list.addObject().put("path", one.path().toString()).put("value", one.value()));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.put("more", found.more())));
+        if (query.text("revision") == null) { // other targets have no such revision
+            references
+                    .findElsewhere(visible, query.path("path"), configurations.all(query, principal))
+                    .forEach((other, leaves) -> leaves.forEach(one -> body.withArrayProperty("other-targets")
+                            .addObject()
+                            .put("target", other.value())
+                            .put("path", one.path().toString())
+                            .put("value", one.value())));
+        }
+        boolean more = found.more() || body.path("other-targets").size() == Validator.VIOLATIONS_MAX;
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.put("more", more)));
     }
 
     public void search(Context ctx, Principal principal) {

@@ -34,7 +34,12 @@ public final class PickResource {
         int limit = (int) query.number("limit", 1, PickService.LIMIT_MAX, LIMIT_DEFAULT);
         VisibleTarget visible =
                 configurations.find(query, principal, target).orElseThrow(() -> Targets.notFound(target));
-        PickList list = picks.pick(visible, query.path("path"), prefix == null ? "" : prefix, limit);
+        PickList list = picks.pick(
+                visible,
+                () -> configurations.all(query, principal),
+                query.path("path"),
+                prefix == null ? "" : prefix,
+                limit);
         ObjectNode body = Json.object();
         ArrayNode values = body.putArray("values");
         list.values().forEach(value -> {

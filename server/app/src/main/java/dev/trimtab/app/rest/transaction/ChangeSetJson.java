@@ -49,6 +49,9 @@ public final class ChangeSetJson {
     }
 
     private static @Nullable String value(Operation operation) {
+        if (operation instanceof Operation.Allocate allocate) {
+            return allocate.wanted().json();
+        }
         return operation.value() instanceof Value.Json(byte[] text, var _)
                 ? new String(text, StandardCharsets.UTF_8)
                 : null;

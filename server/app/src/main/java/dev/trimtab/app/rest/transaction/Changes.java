@@ -168,6 +168,12 @@ public final class Changes {
         body.put("changed", !result.targets().isEmpty())
                 .put("time", result.time().toString());
         body.set("targets", targets);
+        result.allocated()
+                .forEach(one -> body.withArrayProperty("allocated")
+                        .addObject()
+                        .put("target", one.target().value())
+                        .put("path", one.path().toString())
+                        .put("value", one.value()));
         return body;
     }
 }

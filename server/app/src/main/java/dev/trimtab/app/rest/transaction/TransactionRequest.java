@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.node.ModelRequest;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -88,6 +89,9 @@ record TransactionRequest(
         if (kind == null || target == null || path == null) {
             return null;
         }
+        if (kind.equals("allocate")) {
+            return allocation(target, path, json.get("value"), wrong);
+        }
         if (json.has("value") == kind.equals("delete")) {
             wrong.add(kind.equals("delete") ? "a delete has no 'value'" : "'value' is missing");
             return null;
@@ -99,10 +103,21 @@ record TransactionRequest(
             case "replace" -> new Operation.Replace(target, path, value);
             case "delete" -> new Operation.Delete(target, path);
             default -> {
-                wrong.add("'operation' is '" + kind + "', not create, update, replace or delete");
+                wrong.add("'operation' is '" + kind + "', not create, update, replace, delete or allocate");
                 yield null;
             }
         };
+    }
+
+    private static @Nullable Operation allocation(
+            TargetId target, Path path, @Nullable JsonNode options, List<String> wrong) {
+        try {
+            return new Operation.Allocate(
+                    target, path, options == null ? Allocation.ANY : Allocation.parse(options.toString()));
+        } catch (IllegalArgumentException e) {
+            wrong.add("'value' is wrong: " + e.getMessage());
+            return null;
+        }
     }
 
     private static <T> @Nullable T read(JsonNode json, String name, Function<String, T> reader, List<String> wrong) {

@@ -1,0 +1,110 @@
+package dev.trimtab.engine.validation;
+
+import static dev.trimtab.engine.validation.ExampleSite.BERLIN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** What is free in the example site. */
+class AllocatorTest {
+    private static final ExampleSite SITE = new ExampleSite();
+
+    static {
+        SITE.put(BERLIN + "/device[name=new]", "{'type':'management-server-2u','role':'server','rack':'rack1'}");
+    }
+
+    private final Allocator allocator =
+            new Allocator(new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), SITE.root(), SITE.indexes(), null);
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        prefix[name=x]/cidr | {"length":25} | 10.0.3.128/25
+        prefix[name=x]/cidr | {"length":28,"pool":"10.0.3.192/26"} | 10.0.3.192/28
+        prefix[name=mgmt]/cidr | {"length":25} | 10.0.0.128/25
+        /site[name=central]/block | {"length":22} | 10.0.4.0/22
+        /site[name=central]/block | {"length":20} | 10.0.16.0/20
+        vlan[name=x]/id | {} | 2
+        vlan[name=x]/id | {"pool":"800..899"} | 802
+        vlan[name=MGMT]/id | {} | 800
+        vlan[name=MGMT]/id | {"pool":"10..20"} | 11
+        device[name=node1]/interface[name=eno1]/address[prefix=mgmt]/ip | {} | 10.0.0.134
+        device[name=node1]/interface[name=eno1]/address[prefix=mgmt]/ip | {"pool":"10.0.0.192/26"} | 10.0.0.192
+        device[name=new]/position | {"pool":"16..40"} | 21
+        """)
+    void givesTheLowestFreeValueOrKeepsThePresentOne(String path, String options, String value) {
+        assertThat(allocate(path, options)).isEqualTo(value);
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        prefix[name=x]/cidr | {"length":24} | has no free prefix of length 24
+        prefix[name=x]/cidr | {"length":8} | has no free prefix of length 8
+        prefix[name=x]/cidr | {} | give the 'length'
+        prefix[name=x]/cidr | {"length":33} | takes no prefix of this length
+        prefix[name=x]/cidr | {"length":25,"pool":"10.9.0.0/24"} | is not in the prefix
+        prefix[name=x]/cidr | {"length":25,"pool":"example.org"} | 'pool' is a prefix
+        prefix[name=mgmt]/cidr | {"length":26} | another length
+        prefix[name=mgmt]/gateway | {"length":26} | takes no prefix
+        /site[name=central]/prefix[name=x]/cidr | {"length":25} | is not configured
+        vlan[name=x]/id | {"pool":"800..801"} | has no free value
+        vlan[name=x]/id | {"pool":"5000..6000"} | has no free value
+        vlan[name=x]/id | {"pool":"9..1"} | ends before it starts
+        vlan[name=x]/id | {"length":3} | has no 'length'
+        vlan[name=x]/id | {"size":3} | both optional
+        vlan[name=x]/description | {} | no leaf to which the model gives a pool
+        vlan[name=x] | {} | no leaf to which the model gives a pool
+        """)
+    void refusesInWords(String path, String options, String reason) {
+        assertThatThrownBy(() -> allocate(path, options)).hasMessageContaining(reason);
+    }
+
+    @Test
+    void onlyTheManagementServerGetsTheGateway() {
+        var site = new ExampleSite();
+        site.put(BERLIN + "/prefix[name=x]", "{'cidr':'10.0.3.128/30','gateway':'10.0.3.129'}");
+        String address = BERLIN + "/device[name=%s]/interface[name=eno1]/address[prefix=x]";
+        for (String device : List.of("node1", "node2", "mgmtserver")) {
+            site.putUnchecked(address.formatted(device), "{}");
+        }
+        var own = new Allocator(
+                new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), site.root(), site.indexes(), null);
+        Function<String, Object> next =
+                device -> own.allocate(ExampleSite.at(address.formatted(device) + "/ip"), Allocation.ANY)
+                        .body();
+
+        assertThat(next.apply("node1")).isEqualTo("10.0.3.130");
+        assertThatThrownBy(() -> next.apply("node2")).hasMessageContaining("has no free value");
+        assertThat(next.apply("mgmtserver")).isEqualTo("10.0.3.129");
+    }
+
+    @Test
+    void allocatesIpv6InItsCanonicalForm() {
+        LoadedModel model = Models.inline("""
+                import ietf-inet-types { prefix inet; } import trimtab-constraints { prefix tc; }
+                leaf net { type inet:ip-prefix; }
+                list host { key k; leaf k { type uint8; } leaf ip { type inet:ip-address; tc:exclusive ip; tc:inside '/i:net'; } }""");
+        NormalizedNode root = TreeEdits.decode(model, Instance.root(model), """
+                {"inline:net":"2001:db8::/64","inline:host":[{"k":1,"ip":"2001:db8::1"}]}""");
+        var own = new Allocator(ServedModel.of(model), root, ConstraintIndexes.UNKNOWN, null);
+
+        assertThat(own.allocate(PathResolver.resolve(model, Path.parse("/host[k=2]/ip")), Allocation.ANY)
+                        .body())
+                .isEqualTo("2001:db8::2");
+    }
+
+    private String allocate(String path, String options) {
+        Instance at = ExampleSite.at(path.startsWith("/") ? path : BERLIN + "/" + path);
+        return allocator.allocate(at, Allocation.parse(options)).body().toString();
+    }
+}
