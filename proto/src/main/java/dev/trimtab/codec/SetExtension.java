@@ -6,11 +6,15 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.RegisteredExtension;
+import dev.trimtab.proto.v1.AdapterFeatures;
 import dev.trimtab.proto.v1.ExtensionNumber;
+import dev.trimtab.proto.v1.PreviewRequest;
+import dev.trimtab.proto.v1.PreviewResponse;
 import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
 import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
+import dev.trimtab.proto.v1.Transaction;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,6 +81,42 @@ public final class SetExtension {
      */
     public static Optional<Release> release(List<Extension> extensions) {
         return find(ExtensionNumber.EXTENSION_NUMBER_RELEASE_VALUE, extensions, Release.parser());
+    }
+
+    public static Extension of(AdapterFeatures message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_ADAPTER_FEATURES_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a CapabilityResponse. */
+    public static Optional<AdapterFeatures> features(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_ADAPTER_FEATURES_VALUE, extensions, AdapterFeatures.parser());
+    }
+
+    public static Extension of(Transaction message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_TRANSACTION_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a SetRequest. */
+    public static Optional<Transaction> transaction(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_TRANSACTION_VALUE, extensions, Transaction.parser());
+    }
+
+    public static Extension of(PreviewRequest message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_PREVIEW_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetRequest. */
+    public static Optional<PreviewRequest> previewRequest(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_PREVIEW_VALUE, extensions, PreviewRequest.parser());
+    }
+
+    public static Extension of(PreviewResponse message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_PREVIEW_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetResponse. */
+    public static Optional<PreviewResponse> previewResponse(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_PREVIEW_VALUE, extensions, PreviewResponse.parser());
     }
 
     private static Extension extension(int number, MessageLite message) {

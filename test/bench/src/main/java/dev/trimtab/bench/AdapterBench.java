@@ -32,7 +32,7 @@ final class AdapterBench {
     private static final int MANY = 5000;
     private static final int WARM_UP = 2000;
     private static final int CHANGES = 300;
-    private static final double BYTES_RATIO_MAX = 2;
+    private static final double RATIO_MAX = 2;
 
     private final Path folder;
 
@@ -60,8 +60,8 @@ final class AdapterBench {
                     cost.times(),
                     "at " + FEW,
                     cost.millis() / few.millis(),
-                    null,
-                    null));
+                    "at most 2.0",
+                    cost.millis() / few.millis() <= RATIO_MAX));
             if (few.bytes() > 0) {
                 double ratio = cost.bytes() / few.bytes();
                 show.accept(new Row(
@@ -73,7 +73,7 @@ final class AdapterBench {
                         "at " + FEW,
                         ratio,
                         "at most 2.0",
-                        ratio <= BYTES_RATIO_MAX));
+                        ratio <= RATIO_MAX));
             }
         }
     }

@@ -22,12 +22,15 @@ import dev.trimtab.proto.gnmi.UpdateResult.Operation;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.AdapterFeatures;
+import dev.trimtab.proto.v1.PreviewRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +66,12 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
     public void get(GetRequest request, StreamObserver<GetResponse> observer) {
         answer(observer, () -> {
             bound(request.getPathCount());
+            Optional<PreviewRequest> preview = SetExtension.previewRequest(request.getExtensionList());
+            if (preview.isPresent()) {
+                bound(preview.get().getSet());
+                return PreviewAnswer.of(targets.require(request.getPrefix().getTarget())
+                        .preview(preview.get().getSet()));
+            }
             return GetAnswer.of(view(request), request, now());
         });
     }
@@ -101,11 +110,14 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
                     .setOrganization(module.organization())
                     .setVersion(module.version()));
         }
-        return response.build();
+        var features = AdapterFeatures.newBuilder()
+                .setEachTransaction(targets.wantsEachTransaction())
+                .setPreview(true);
+        return response.addExtension(SetExtension.of(features.build())).build();
     }
 
     private SetResponse set(SetRequest request) throws BackendException {
-        bound(request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount());
+        bound(request);
         if (request.getUnionReplaceCount() > 0) {
             throw new Failure.Unsupported("union_replace is not supported").asException();
         }
@@ -141,6 +153,10 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
             }
         }
         return claimed;
+    }
+
+    private void bound(SetRequest request) {
+        bound(request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount());
     }
 
     private void bound(int operations) {

@@ -8,7 +8,9 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.v1.Reminder;
+import dev.trimtab.proto.v1.Transaction;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,12 +116,39 @@ final class AdapterTarget {
                 remember(request, reminder.get());
             }
             TargetTree.Candidate candidate = tree.candidate(request);
-            backend.apply(id, writer.write(candidate.root()));
+            apply(writer.write(candidate.root()), request);
             file.write(term, request, candidate::json);
             candidate.commit();
             hasConfiguration = true;
             knowsItsPast = true;
             log.atInfo().addKeyValue("target", id).addKeyValue("term", term).log("configuration accepted");
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void apply(Configuration configuration, SetRequest request) throws BackendException {
+        Transaction given = SetExtension.transaction(request.getExtensionList()).orElse(null);
+        if (given == null) {
+            backend.apply(id, configuration);
+        } else {
+            Instant time = Instant.ofEpochSecond(
+                    given.getTime().getSeconds(), given.getTime().getNanos());
+            backend.apply(
+                    id,
+                    configuration,
+                    new TransactionInfo(given.getNumber(), given.getAuthor(), given.getComment(), time));
+        }
+    }
+
+    /** What a Set would change at the systems. Changes nothing. */
+    List<Preview> preview(SetRequest request) throws BackendException {
+        lock.lock();
+        try {
+            if (isReleased || !hasConfiguration) {
+                throw new BackendUnavailableException("the adapter has not accepted a configuration of " + id + " yet");
+            }
+            return backend.preview(id, writer.write(tree.candidate(request).root()));
         } finally {
             lock.unlock();
         }

@@ -43,6 +43,10 @@ final class AdapterTargets {
         return () -> listeners.remove(listener);
     }
 
+    boolean wantsEachTransaction() {
+        return backend.wantsEachTransaction();
+    }
+
     void changed(TargetId target) {
         listeners.forEach(listener -> listener.accept(target));
     }

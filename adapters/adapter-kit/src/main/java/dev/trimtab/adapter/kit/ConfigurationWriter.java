@@ -5,26 +5,31 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.internal.Positions;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathExpansion;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.validation.ServedModel;
-import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
- * Makes JSON of the configurations of one target, one after the other, and of each only what changed: an entry of a list at the root that is
+ * Makes JSON of the configurations of one target, one after the other, and of each only what changed: an entry of an outermost list that is
  * the same as before keeps its JSON. Not thread-safe.
  */
 final class ConfigurationWriter {
@@ -32,56 +37,82 @@ final class ConfigurationWriter {
     private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(true, true, Content.CONFIG, 0);
 
     private final ServedModel served;
-    private IdentityHashMap<NormalizedNode, JsonNode> written = new IdentityHashMap<>();
+    private final Map<SchemaNode, Written> written = new HashMap<>();
+
+    /** @param entries of a list, in the order of its JSON */
+    private record Written(NormalizedNode node, JsonNode json, List<NormalizedNode> entries) {}
 
     ConfigurationWriter(ServedModel served) {
         this.served = served;
     }
 
     Configuration write(@Nullable NormalizedNode root) {
+        return new Configuration(
+                root == null
+                        ? JsonNodeFactory.instance.objectNode()
+                        : members(
+                                served.model().root(), root, served.validator().existence(root)));
+    }
+
+    private ObjectNode members(SchemaNode parent, NormalizedNode root, Existence existence) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        if (root != null) {
-            Existence existence = served.validator().existence(root);
-            IdentityHashMap<NormalizedNode, JsonNode> now = new IdentityHashMap<>();
-            for (SchemaNode member : served.model().root().children()) {
-                if (member.config()) {
-                    write(member, root, existence, now, json);
-                }
+        for (SchemaNode member : parent.children()) {
+            List<Match> matches = member.config()
+                    ? PathResolver.expand(served.model(), member.path(), root, existence, true)
+                    : List.of();
+            if (matches.isEmpty()) {
+                written.remove(member);
+                continue;
             }
-            written = now;
-        }
-        return new Configuration(json);
-    }
-
-    private void write(
-            SchemaNode member,
-            NormalizedNode root,
-            Existence existence,
-            IdentityHashMap<NormalizedNode, JsonNode> now,
-            ObjectNode json) {
-        Path path = Path.ROOT.child(PathResolver.pathName(member));
-        List<Match> matches = PathResolver.expand(served.model(), path, root, existence, false);
-        if (member.kind() == Kind.LIST && !matches.isEmpty()) {
-            ArrayNode entries = member.orderedByUser() ? new UserOrderedList() : json.arrayNode();
-            json.set(member.qualifiedName(), entries);
-            matches.forEach(entry -> entries.add(value(entry, existence, now)));
-            return;
-        }
-        for (Match match : matches) {
-            JsonNode value = value(match, existence, now);
-            if (!value.isObject() || !value.isEmpty() || member.presence()) {
-                json.set(member.qualifiedName(), value);
+            JsonNode value = member(matches.getFirst(), root, existence);
+            if (!value.isContainerNode()
+                    || !value.isEmpty()
+                    || member.presence()
+                    || (member.kind() == Kind.ANYDATA && !parent.module().isEmpty())) {
+                json.set(parent.module().equals(member.module()) ? member.name() : member.qualifiedName(), value);
             }
         }
+        return json;
     }
 
-    /** A default that depends on other nodes may be another although its entry is the same. */
-    private JsonNode value(Match match, Existence existence, IdentityHashMap<NormalizedNode, JsonNode> now) {
+    /** A default that depends on other nodes may be another although its node is the same. */
+    @SuppressWarnings("ReferenceEquality") // a tree shares the nodes that did not change
+    private JsonNode member(Match match, NormalizedNode root, Existence existence) {
         SchemaNode schema = match.instance().schema();
-        JsonNode before = existence.isConditional(schema) ? null : written.get(match.node());
-        JsonNode value = before == null ? value(match, existence) : before;
-        now.put(match.node(), value);
-        return value;
+        Written before = existence.isConditional(schema) ? null : written.get(schema);
+        if (before != null && before.node == match.node()) {
+            return before.json;
+        }
+        Written now = match.node() instanceof MapNode list
+                ? list(match.instance(), list, before, existence)
+                : new Written(
+                        match.node(),
+                        schema.kind() == Kind.CONTAINER ? members(schema, root, existence) : value(match, existence),
+                        List.of());
+        written.put(schema, now);
+        return now.json;
+    }
+
+    private static Written list(Instance at, MapNode list, @Nullable Written before, Existence existence) {
+        SchemaNode schema = at.schema();
+        List<NormalizedNode> entries = new ArrayList<>(list.body());
+        ArrayNode json =
+                schema.orderedByUser() ? new UserOrderedList() : JsonNodeFactory.instance.arrayNode(entries.size());
+        var positions = new Positions<NormalizedNode>(before == null ? List.of() : before.entries);
+        for (NormalizedNode entry : entries) {
+            int position = positions.of(entry);
+            if (before != null && position >= 0) {
+                json.add(before.json.get(position));
+            } else {
+                var name = ((MapEntryNode) entry).name();
+                var instance = new Instance(
+                        at.path().parent().child(PathExpansion.element(schema, name)),
+                        schema,
+                        at.id().node(name));
+                json.add(value(new Match(instance, entry), existence));
+            }
+        }
+        return new Written(list, json, entries);
     }
 
     private static JsonNode value(Match match, Existence existence) {

@@ -22,9 +22,11 @@ final class AdoptedObjects {
      *
      * @param wanted the translation of the configuration that was accepted last
      */
-    void save(TargetId target, Collection<SystemPart> wanted, Ledgers ledgers) {
+    void save(TargetId target, Collection<SystemContent> wanted, Ledgers ledgers) {
         Map<ObjectKey, WantedObject> objects = new TreeMap<>();
-        wanted.stream().filter(part -> part.violations().isEmpty()).forEach(part -> objects.putAll(part.objects()));
+        wanted.stream()
+                .filter(part -> part.violations().isEmpty())
+                .forEach(part -> part.objects().forEach(object -> objects.put(object.key(), object)));
         Ledger ledger = ledgers.of(target);
         sent.forEach((key, body) -> {
             var asSent = new WantedObject(

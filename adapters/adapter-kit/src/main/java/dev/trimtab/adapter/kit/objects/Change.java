@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** One change of one target on its way to all the systems that it concerns, at once. */
 final class Change {
     private final TargetId target;
-    private final Map<URI, SystemPart> wanted;
+    private final Map<URI, SystemContent> wanted;
     private final Ledger ledger;
     private final SystemsHealth health;
     private final Function<URI, Watched> systems;
@@ -37,7 +36,7 @@ final class Change {
     /** @param wanted what each system is to hold; nothing at the others */
     Change(
             TargetId target,
-            Map<URI, SystemPart> wanted,
+            Map<URI, SystemContent> wanted,
             Ledger ledger,
             SystemsHealth health,
             Function<URI, Watched> systems,
@@ -61,12 +60,12 @@ final class Change {
         refuseUntranslated();
         Map<URI, List<WantedObject>> first = parts(wanted.keySet(), wanted.keySet());
         tell(first);
-        Set<URI> concerned = new TreeSet<>(wanted.keySet());
+        Set<URI> concerned = new HashSet<>(wanted.keySet());
         concerned.addAll(ledger.presentSystems());
         Map<URI, List<WantedObject>> then = parts(concerned, failures.keySet());
-        then.entrySet().removeAll(first.entrySet());
+        then.entrySet().removeIf(part -> part.getValue().equals(first.get(part.getKey())));
         tell(then);
-        Set<URI> present = new TreeSet<>(wanted.keySet());
+        Set<URI> present = new HashSet<>(wanted.keySet());
         present.addAll(ledger.presentSystems());
         present.addAll(recoveries.keySet());
         health.retain(target, present);
@@ -87,7 +86,7 @@ final class Change {
         recoveries.forEach((system, recovery) -> systems.apply(system).system().assign(target, recovery));
         recoveries.clear();
         for (URI system : concerned) {
-            SystemPart part = wanted.get(system);
+            SystemContent part = wanted.get(system);
             Watched watched = systems.apply(system);
             if (watched.system()
                     .assign(
@@ -101,7 +100,7 @@ final class Change {
     }
 
     /** What a system is to hold, with what it keeps of nodes that could not be translated. */
-    static List<WantedObject> objects(Map<URI, SystemPart> wanted, Ledger ledger, URI system) {
+    static List<WantedObject> objects(Map<URI, SystemContent> wanted, Ledger ledger, URI system) {
         return part(wanted, ledger, system, Set.of(Wanted.UNKNOWN));
     }
 
@@ -145,9 +144,9 @@ final class Change {
         return parts;
     }
 
-    private static List<WantedObject> part(Map<URI, SystemPart> wanted, Ledger ledger, URI system, Set<URI> stays) {
-        SystemPart own = wanted.getOrDefault(system, new SystemPart());
-        List<WantedObject> objects = List.copyOf(own.objects().values());
+    private static List<WantedObject> part(Map<URI, SystemContent> wanted, Ledger ledger, URI system, Set<URI> stays) {
+        SystemContent own = wanted.getOrDefault(system, SystemContent.NOTHING);
+        List<WantedObject> objects = own.objects();
         if (stays.stream().noneMatch(other -> !other.equals(system) && wanted.containsKey(other))) {
             return objects;
         }
@@ -162,8 +161,8 @@ final class Change {
                         .toList();
     }
 
-    private static boolean isMoving(WantedObject object, @Nullable SystemPart to) {
-        return to != null && to.serves(object.origin()) && !to.objects().containsKey(object.key());
+    private static boolean isMoving(WantedObject object, @Nullable SystemContent to) {
+        return to != null && to.serves(object.origin()) && !to.has(object.key());
     }
 
     private void tell(Map<URI, List<WantedObject>> parts) {

@@ -6,18 +6,21 @@ import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The objects of all parts of one configuration, for what a system keeps only once although several objects name it. Not thread-safe.
  */
 public final class Combination {
-    private final Wanted all;
+    private final Map<URI, SystemContent> all;
+    private final Map<URI, List<WantedObject>> replaced = new HashMap<>();
     private final Held held;
     private final List<Remark> remarks = new ArrayList<>();
 
@@ -34,17 +37,20 @@ public final class Combination {
         }
     }
 
-    Combination(Wanted all, Held held) {
+    /** @param all gets the replacements and refusals */
+    Combination(Map<URI, SystemContent> all, Held held) {
         this.all = all;
         this.held = held;
     }
 
     /** The wanted objects of one kind, by endpoint. */
     public Map<URI, List<WantedObject>> objects(ObjectKind kind) {
-        return all.systems().values().stream()
-                .flatMap(part -> part.objects().values().stream())
-                .filter(object -> object.key().kind().equals(kind))
-                .collect(Collectors.groupingBy(object -> object.key().endpoint(), TreeMap::new, Collectors.toList()));
+        return new TreeMap<>(all)
+                .values().stream()
+                        .flatMap(part -> part.objects().stream())
+                        .filter(object -> object.key().kind().equals(kind))
+                        .collect(Collectors.groupingBy(
+                                object -> object.key().endpoint(), TreeMap::new, Collectors.toList()));
     }
 
     /** An object of this target as it was in the last change that its system accepted; empty if it is new. */
@@ -59,9 +65,16 @@ public final class Combination {
 
     /** Gives a wanted object another body. The old one must not be changed: it is used again for the next configuration. */
     public void replace(WantedObject object, ObjectNode body) {
-        Objects.requireNonNull(all.systems().get(object.system()))
-                .objects()
-                .put(object.key(), new WantedObject(object.key(), object.system(), object.origin(), body));
+        SystemContent content = Objects.requireNonNull(all.get(object.system()));
+        List<WantedObject> objects = replaced.computeIfAbsent(object.system(), _ -> new ArrayList<>(content.objects()));
+        var replacement = new WantedObject(object.key(), object.system(), object.origin(), body);
+        int at = SystemContent.search(objects, object.key());
+        if (at >= 0) {
+            objects.set(at, replacement);
+        } else {
+            objects.add(-at - 1, replacement);
+        }
+        all.put(object.system(), new SystemContent(objects, content.served(), content.violations()));
     }
 
     /** Says that the system enforces something else than a node says; see {@link Remark}. */
@@ -71,7 +84,14 @@ public final class Combination {
 
     /** As {@link Wanted#refuse(URI, UntranslatableException)}. */
     public void refuse(URI system, UntranslatableException reason) {
-        all.refuse(system, reason);
+        SystemContent content = all.getOrDefault(system, SystemContent.NOTHING);
+        all.put(
+                system,
+                new SystemContent(
+                        content.objects(),
+                        content.served(),
+                        Stream.concat(content.violations().stream(), reason.violations().stream())
+                                .toList()));
     }
 
     List<Remark> remarks() {

@@ -7,8 +7,8 @@ import dev.trimtab.adapter.kit.UserOrderedList;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.math.BigInteger;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,19 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigNode {
     private final JsonNode json;
     private final Path path;
-    private final Map<ListIndex, Map<List<String>, ConfigNode>> lists;
+    private final ListIndexes lists;
     private final @Nullable Reads reads;
     private final @Nullable Usage usage;
 
-    private record ListIndex(String list, List<String> keys) {}
-
     /** @param json the node; a missing node stands for an empty container */
-    private ConfigNode(
-            JsonNode json,
-            Path path,
-            Map<ListIndex, Map<List<String>, ConfigNode>> lists,
-            @Nullable Reads reads,
-            @Nullable Usage usage) {
+    private ConfigNode(JsonNode json, Path path, ListIndexes lists, @Nullable Reads reads, @Nullable Usage usage) {
         this.json = json;
         this.path = path;
         this.lists = lists;
@@ -47,11 +40,21 @@ public final class ConfigNode {
 
     /** The root of a configuration in RFC 7951 JSON with its defaults filled in. */
     public static ConfigNode root(JsonNode json) {
-        return at(json, Path.ROOT);
+        return root(json, new ListIndexes());
     }
 
-    private static ConfigNode at(JsonNode json, Path path) {
-        return new ConfigNode(json, path, new HashMap<>(), null, null);
+    static ConfigNode root(JsonNode json, ListIndexes lists) {
+        return new ConfigNode(json, Path.ROOT, lists, null, null);
+    }
+
+    private ConfigNode at(ListIndex.Entry entry) {
+        return new ConfigNode(entry.json(), entry.path(), lists, null, usage);
+    }
+
+    private List<ConfigNode> at(List<ListIndex.Entry> entries) {
+        List<ConfigNode> nodes = new ArrayList<>(entries.size());
+        entries.forEach(entry -> nodes.add(at(entry)));
+        return Collections.unmodifiableList(nodes);
     }
 
     /** The same node, with everything that is read of it noted. */
@@ -70,10 +73,14 @@ public final class ConfigNode {
 
     /** This node with everything below it, as RFC 7951 JSON that must not be changed. All of it counts as sent. */
     public JsonNode subtree() {
+        json.fieldNames().forEachRemaining(this::noteSent);
+        return whole();
+    }
+
+    private JsonNode whole() {
         if (reads != null) {
             reads.noteAll(json);
         }
-        json.fieldNames().forEachRemaining(this::noteSent);
         return json;
     }
 
@@ -89,11 +96,12 @@ public final class ConfigNode {
 
     /** The container, as if empty when it is not there. At the root, names are qualified by their module. */
     public ConfigNode container(String name) {
-        JsonNode container = member(name);
+        JsonNode container = json.path(name);
         if (!container.isObject() && !container.isMissingNode()) {
             throw misread(name, "is not a container");
         }
-        return at(container, path.child(plain(name))).using(usage);
+        return new ConfigNode(
+                container, path.child(plain(name)), lists, reads == null ? null : reads.container(name), usage);
     }
 
     /**
@@ -105,10 +113,7 @@ public final class ConfigNode {
         if (json.path(name) instanceof UserOrderedList) {
             return entries(name, key);
         }
-        return index(name, List.of(key)).entrySet().stream()
-                .sorted(Comparator.comparing(entry -> entry.getKey().getFirst()))
-                .map(entry -> entry.getValue().using(usage))
-                .toList();
+        return at(index(name, List.of(key)).sorted());
     }
 
     /**
@@ -118,9 +123,7 @@ public final class ConfigNode {
      */
     public List<ConfigNode> entries(String name, String... keys) {
         member(name);
-        return index(name, List.of(keys)).values().stream()
-                .map(entry -> entry.using(usage))
-                .toList();
+        return at(index(name, List.of(keys)).entries());
     }
 
     /** The values of a leaf-list in the order of the configuration; none if it is not there. */
@@ -136,44 +139,27 @@ public final class ConfigNode {
     /** The entry that the leaf {@code reference} of {@code from} names. */
     public ConfigNode entry(String name, String key, ConfigNode from, String reference) throws UntranslatableException {
         String wanted = from.text(reference);
-        ConfigNode entry = index(name, List.of(key)).get(List.of(wanted));
+        ListIndex.Entry entry = index(name, List.of(key)).get(wanted);
         if (reads != null) {
-            reads.noteEntry(name, key, wanted, entry == null ? MissingNode.getInstance() : entry.json);
+            reads.noteEntry(name, key, wanted, entry == null ? MissingNode.getInstance() : entry.json());
         }
         if (entry == null) {
             throw new UntranslatableException(from.path.child(reference), wanted, "refers to what does not exist");
         }
-        return entry.using(usage);
+        return at(entry);
     }
 
     /** What an entry is now, for the comparison with what was read of it before. */
     JsonNode present(String name, String key, String value) {
-        ConfigNode entry = index(name, List.of(key)).get(List.of(value));
-        return entry == null ? MissingNode.getInstance() : entry.json;
+        ListIndex.Entry entry = index(name, List.of(key)).get(value);
+        return entry == null ? MissingNode.getInstance() : entry.json();
     }
 
-    private Map<List<String>, ConfigNode> index(String name, List<String> keys) {
+    private ListIndex index(String name, List<String> keys) {
         if (usage != null) {
             usage.noteList(this, name, keys);
         }
-        return lists.computeIfAbsent(new ListIndex(name, keys), _ -> {
-            JsonNode list = json.path(name);
-            if (!list.isArray() && !list.isMissingNode()) {
-                throw misread(name, "is not a list");
-            }
-            Map<List<String>, ConfigNode> entries = new LinkedHashMap<>();
-            for (JsonNode entry : list) {
-                if (!keys.stream().allMatch(entry::has)) {
-                    throw misread(name, "is not a list with the keys " + keys);
-                }
-                List<String> values =
-                        keys.stream().map(key -> entry.path(key).asText()).toList();
-                if (entries.put(values, at(entry, path.child(element(name, keys, entry)))) != null) {
-                    throw misread(name, "has more keys than " + keys + ": read it with entries and all its keys");
-                }
-            }
-            return entries;
-        });
+        return lists.of(path, name, keys, json.path(name));
     }
 
     /** The last element of the path of a list entry. */
@@ -217,7 +203,7 @@ public final class ConfigNode {
 
     /** Says that this node asks for something that no system gets. The reason is a sentence as in {@link Remark}. */
     public void notSent(String reason) {
-        remark(json, new Remark(path, Remark.Status.NOT_SENT, reason));
+        remark(whole(), new Remark(path, Remark.Status.NOT_SENT, reason));
     }
 
     /** As {@link #notSent(String)}, of a member of this node, if that is configured. */
@@ -227,7 +213,7 @@ public final class ConfigNode {
 
     /** Says that this node asks nothing of a system, for example because it is disabled. */
     public void notNeeded(String reason) {
-        remark(json, new Remark(path, Remark.Status.NOT_NEEDED, reason));
+        remark(whole(), new Remark(path, Remark.Status.NOT_NEEDED, reason));
     }
 
     private void remark(JsonNode node, Remark remark) {

@@ -1,10 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.TransactionInfo;
-import dev.trimtab.model.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +43,7 @@ record Goal(
         addDifference(baseline, all, scope);
         List<WantedObject> objects = new ArrayList<>();
         for (ObjectKey key : scope) {
-            var probe = new WantedObject(key, key.endpoint(), Path.ROOT, JsonNodeFactory.instance.objectNode());
-            int at = Collections.binarySearch(all, probe, CREATION);
+            int at = SystemContent.search(all, key);
             if (at >= 0) {
                 objects.add(all.get(at));
             }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,15 +23,22 @@ final class LeafAudit {
 
     private final Omissions omissions;
     private final BiFunction<JsonNode, Path, @Nullable Visit> visits;
-    private final Set<Path> skipped;
+    private final Predicate<Path> skipped;
+    private final Predicate<JsonNode> skippedEntries;
     private final Map<String, Remark> everywhere = new LinkedHashMap<>();
     private final List<Remark> remarks = new ArrayList<>();
 
     /**
      * @param visits what was read of a node; null for nothing
      * @param skipped nodes that are accounted for elsewhere
+     * @param skippedEntries more of them, for which no path has to be made
      */
-    LeafAudit(Omissions omissions, BiFunction<JsonNode, Path, @Nullable Visit> visits, Set<Path> skipped) {
+    LeafAudit(
+            Omissions omissions,
+            BiFunction<JsonNode, Path, @Nullable Visit> visits,
+            Predicate<Path> skipped,
+            Predicate<JsonNode> skippedEntries) {
+        this.skippedEntries = skippedEntries;
         this.omissions = omissions;
         this.visits = visits;
         this.skipped = skipped;
@@ -39,7 +47,7 @@ final class LeafAudit {
     /** The remarks for a node and everything below it. */
     List<Remark> of(ConfigNode node) {
         Path path = node.path();
-        if (!skipped.contains(path)) {
+        if (!skipped.test(path)) {
             String schema = path.elements().stream()
                     .map(element -> "/" + element.name())
                     .collect(Collectors.joining());
@@ -71,11 +79,13 @@ final class LeafAudit {
         }
         Path path = above.child(name);
         List<String> keys = parent.lists().get(qualified);
-        if (skipped.contains(path) || (value.isContainerNode() && value.isEmpty())) {
+        if (skipped.test(path) || (value.isContainerNode() && value.isEmpty())) {
             return;
         }
         if (keys != null) {
-            value.forEach(entry -> inner(entry, above.child(ConfigNode.element(name, keys, entry)), schema));
+            value.valueStream()
+                    .filter(skippedEntries.negate())
+                    .forEach(entry -> inner(entry, above.child(ConfigNode.element(name, keys, entry)), schema));
         } else if (value.isObject()) {
             inner(value, path, schema);
         } else {
@@ -85,7 +95,7 @@ final class LeafAudit {
 
     /** A container or a list entry. */
     private void inner(JsonNode node, Path path, String schema) {
-        if (skipped.contains(path)) {
+        if (skipped.test(path)) {
             return;
         }
         boolean isEntry = !path.elements().getLast().keys().isEmpty();

@@ -13,6 +13,7 @@ import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public final class ObjectsBackend implements Backend {
      *
      * @param sources needed if there are violations: then the objects do not show all that the configuration asks for
      */
-    private record Attempt(SystemPart part, List<Wanted> sources) {}
+    private record Attempt(List<WantedObject> objects, List<Violation> violations, List<Wanted> sources) {}
 
     /**
      * A backend that does nothing until it is resumed.
@@ -154,7 +155,7 @@ public final class ObjectsBackend implements Backend {
             return;
         }
         Translator translator = translator(target);
-        Map<URI, SystemPart> wanted = translator.translate(configuration.json());
+        Map<URI, SystemContent> wanted = translator.translate(configuration.json());
         Map<URI, Attempt> before = failed.remove(target);
         var change = new Change(target, wanted, ledgers.of(target), health, this::watched, transaction);
         try {
@@ -162,10 +163,13 @@ public final class ObjectsBackend implements Backend {
         } catch (BackendRefusedException e) {
             Map<URI, Attempt> now = new HashMap<>();
             for (URI system : change.failed()) {
-                SystemPart part = wanted.getOrDefault(system, new SystemPart());
+                SystemContent part = wanted.getOrDefault(system, SystemContent.NOTHING);
                 now.put(
                         system,
-                        new Attempt(part, part.violations().isEmpty() ? List.of() : translator.sources(system)));
+                        new Attempt(
+                                part.objects(),
+                                part.violations(),
+                                part.violations().isEmpty() ? List.of() : translator.sources(system)));
             }
             failed.put(target, now);
             throw new BackendRefusedException(
@@ -175,7 +179,7 @@ public final class ObjectsBackend implements Backend {
     }
 
     private void assign(TargetId target, Configuration configuration, Optional<TransactionInfo> transaction) {
-        Map<URI, SystemPart> wanted = translator(target).translate(configuration.json());
+        Map<URI, SystemContent> wanted = translator(target).translate(configuration.json());
         Set<URI> before = assigned.put(target, wanted.keySet());
         new Change(target, wanted, ledgers.of(target), health, this::watched, transaction)
                 .assign(
@@ -192,7 +196,7 @@ public final class ObjectsBackend implements Backend {
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration) {
         return new Previews(client, target, ledgers.of(target), hosts)
-                .of(translator(target).fork().translate(configuration.json()));
+                .of(translator(target).preview(configuration.json()));
     }
 
     private Translator translator(TargetId target) {

@@ -26,13 +26,13 @@ final class Previews {
         this.ledger = ledger;
     }
 
-    List<Preview> of(Map<URI, SystemPart> wanted) {
+    List<Preview> of(Map<URI, SystemContent> wanted) {
         Set<URI> systems = new TreeSet<>(wanted.keySet());
         systems.addAll(ledger.presentSystems());
         List<Preview> previews = new ArrayList<>();
         for (URI system : systems) {
             BackendRefusedException refusal =
-                    wanted.getOrDefault(system, new SystemPart()).refusal();
+                    wanted.getOrDefault(system, SystemContent.NOTHING).refusal();
             try {
                 String text = refusal != null ? refusal.reason() : text(system, Change.objects(wanted, ledger, system));
                 if (!text.isEmpty()) {

@@ -77,7 +77,7 @@ final class Recovery {
         earlier.stream()
                 .flatMap(configuration -> translator.translate(configuration.json()).values().stream())
                 .filter(part -> part.violations().isEmpty()) // the others were never sent
-                .flatMap(part -> part.objects().values().stream())
+                .flatMap(part -> part.objects().stream())
                 .filter(object -> object.key().kind().isReadable())
                 .forEach(object -> systems.computeIfAbsent(object.system(), _ -> new Recovery())
                         .add(object));

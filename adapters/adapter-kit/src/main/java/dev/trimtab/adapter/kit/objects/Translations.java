@@ -6,6 +6,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.Collection;
 import java.util.List;
+import java.util.TreeMap;
 
 /** Tries translations without an adapter around them. */
 public final class Translations {
@@ -19,15 +20,14 @@ public final class Translations {
      */
     public static List<WantedObject> translate(Translation translation, JsonNode configuration)
             throws UntranslatableException {
-        Collection<SystemPart> parts =
-                new Translator(translation).translate(configuration).values();
+        Collection<SystemContent> parts = new TreeMap<>(new Translator(translation).translate(configuration)).values();
         List<Violation> violations =
                 parts.stream().flatMap(part -> part.violations().stream()).toList();
         if (!violations.isEmpty()) {
             throw new UntranslatableException(violations);
         }
         return parts.stream()
-                .flatMap(part -> part.objects().values().stream())
+                .flatMap(part -> part.objects().stream())
                 .sorted((one, other) -> one.key().compareTo(other.key()))
                 .toList();
     }

@@ -2,13 +2,15 @@ package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.internal.Positions;
 import dev.trimtab.adapter.kit.objects.Usage.Visit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,15 +28,36 @@ final class Translator {
     private final Translation translation;
     private final Omissions omissions;
     private final Combination.Held held;
-    private Map<Path, Part> parts = Map.of();
+    private final ListIndexes lists = new ListIndexes();
+    private Assembly assembly = new Assembly();
+    private List<Part> parts = List.of();
+    private List<JsonNode> nodes = List.of();
+    private final Map<Path, Part> byPath = new HashMap<>();
+    private long round;
     private @Nullable Supplier<List<Remark>> remarks;
 
-    /**
-     * A part as it was translated last.
-     *
-     * @param outside what it read of nodes that are not in it
-     */
-    private record Part(JsonNode json, Reads reads, Wanted wanted, List<Remark> remarks, List<Visit> outside) {}
+    /** A part as it was translated last. */
+    private static final class Part {
+        private final Path path;
+        private final Reads reads;
+        private final Wanted wanted;
+        private final List<Remark> remarks;
+        /** What it read of nodes that are not in it. */
+        private final List<Visit> outside;
+
+        private JsonNode json;
+        /** The last translation of a configuration that had it. */
+        private long round;
+
+        private Part(ConfigNode node, Reads reads, Wanted wanted, List<Remark> remarks, List<Visit> outside) {
+            this.path = node.path();
+            this.json = node.json();
+            this.reads = reads;
+            this.wanted = wanted;
+            this.remarks = remarks;
+            this.outside = outside;
+        }
+    }
 
     Translator(Translation translation) {
         this(translation, Combination.Held.NOTHING);
@@ -46,34 +69,84 @@ final class Translator {
         this.held = held;
     }
 
-    /** A translator that goes on from here without changing this one. */
-    synchronized Translator fork() {
-        var fork = new Translator(translation, held);
-        fork.parts = parts;
-        return fork;
+    /** As {@link #translate}, for a configuration that is not going to be applied: the remarks stay those of the one before. */
+    synchronized Map<URI, SystemContent> preview(JsonNode configuration) {
+        Supplier<List<Remark>> before = remarks;
+        try {
+            return translate(configuration);
+        } finally {
+            remarks = before;
+        }
     }
 
     /** What each system is to hold; a mistake at one is no matter of the others. */
-    synchronized Map<URI, SystemPart> translate(JsonNode configuration) {
-        ConfigNode root = ConfigNode.root(configuration);
-        Map<Path, Part> now = new LinkedHashMap<>();
-        var all = new Wanted();
+    synchronized Map<URI, SystemContent> translate(JsonNode configuration) {
+        ConfigNode root = ConfigNode.root(configuration, lists);
+        var misread = new Wanted();
         var ofRoot = new Usage();
-        for (ConfigNode node : parts(root.using(ofRoot), all)) {
-            Part before = parts.get(node.path());
-            Part part = before != null && before.json.equals(node.json()) && before.reads.areStillTrueOf(root)
-                    ? before
-                    : translate(root, node);
-            now.put(node.path(), part);
-            all.addAll(part.wanted);
+        try {
+            follow(root, parts(root.using(ofRoot), misread));
+        } catch (RuntimeException e) {
+            assembly = new Assembly();
+            parts = List.of();
+            nodes = List.of();
+            byPath.clear();
+            throw e;
+        } finally {
+            lists.trim();
         }
+        Map<URI, SystemContent> all =
+                assembly.hasConflicts() || !misread.systems().isEmpty() ? inOrder(misread) : assembly.contents();
         var combination = new Combination(all, held);
         translation.combine(combination);
+        List<Remark> ofWhole = Stream.concat(
+                        refusals(all.values().stream().map(SystemContent::violations)), combination.remarks().stream())
+                .toList();
+        List<Part> now = parts;
+        List<JsonNode> nodesNow = nodes;
+        remarks = () -> remarks(root, ofRoot, now, nodesNow, ofWhole);
+        return all;
+    }
+
+    /** Translates the parts that are new or have changed, and drops those that are gone. */
+    private void follow(ConfigNode root, List<ConfigNode> wanted) {
+        round++;
+        var positions = new Positions<>(nodes);
+        List<Part> now = new ArrayList<>(wanted.size());
+        List<JsonNode> nodesNow = new ArrayList<>(wanted.size());
+        for (ConfigNode node : wanted) {
+            int position = positions.of(node.json());
+            Part part = position >= 0 && parts.get(position).path.equals(node.path())
+                    ? parts.get(position)
+                    : byPath.get(node.path());
+            if (part == null || !part.json.equals(node.json()) || !part.reads.areStillTrueOf(root)) {
+                part = translate(root, node);
+                byPath.put(part.path, part);
+                assembly.add(part.wanted);
+            }
+            if (part.round != round) {
+                part.round = round;
+                part.json = node.json();
+                now.add(part);
+                nodesNow.add(node.json());
+            }
+        }
+        for (Part part : parts) {
+            if (part.round != round) {
+                byPath.remove(part.path, part);
+                assembly.remove(part.wanted);
+            }
+        }
         parts = now;
-        List<Remark> ofWhole =
-                Stream.concat(refusals(all), combination.remarks().stream()).toList();
-        remarks = () -> remarks(root, ofRoot, now, ofWhole);
-        return all.systems();
+        nodes = nodesNow;
+    }
+
+    /** Puts all parts together anew. Of two that give one object, the second is refused. */
+    private Map<URI, SystemContent> inOrder(Wanted all) {
+        parts.forEach(part -> all.addAll(part.wanted));
+        Map<URI, SystemContent> contents = new HashMap<>();
+        all.systems().forEach((system, part) -> contents.put(system, SystemContent.of(part)));
+        return contents;
     }
 
     private List<ConfigNode> parts(ConfigNode root, Wanted all) {
@@ -98,10 +171,12 @@ final class Translator {
                     List.of(node.path()), new UntranslatableException(node.path(), String.valueOf(e.getMessage())));
         }
         List<Remark> found = new ArrayList<>(usage.remarks());
-        if (refusals(wanted).findAny().isEmpty()) { // otherwise the translation has stopped halfway
-            found.addAll(new LeafAudit(omissions, (json, _) -> usage.of(json), paths(found)).of(node));
+        if (wanted.systems().values().stream()
+                .allMatch(part -> part.violations().isEmpty())) { // otherwise the translation has stopped halfway
+            found.addAll(
+                    new LeafAudit(omissions, (json, _) -> usage.of(json), paths(found)::contains, _ -> false).of(node));
         }
-        return new Part(node.json(), reads, wanted, found, usage.outside(node.path()));
+        return new Part(node, reads, wanted, found, usage.outside(node.path()));
     }
 
     /** What is not sent as it is written, of the configuration that was translated last, or else of this one. */
@@ -112,23 +187,34 @@ final class Translator {
         return Objects.requireNonNull(remarks).get();
     }
 
-    private List<Remark> remarks(ConfigNode root, Usage ofRoot, Map<Path, Part> all, List<Remark> ofWhole) {
+    private List<Remark> remarks(
+            ConfigNode root, Usage ofRoot, List<Part> all, List<JsonNode> allNodes, List<Remark> ofWhole) {
         List<Remark> found = new ArrayList<>(ofWhole);
         Map<Path, Visit> visits = new HashMap<>();
-        Set<Path> skipped = new HashSet<>(all.keySet());
+        Set<Path> skipped = new HashSet<>();
         Consumer<Visit> merge =
                 visit -> visits.computeIfAbsent(visit.path(), Visit::new).addAll(visit);
         ofRoot.visits().forEach(merge);
-        all.forEach((path, part) -> {
+        var ofParts = new IdentityHashMap<JsonNode, Path>(all.size());
+        for (int i = 0; i < all.size(); i++) {
+            Part part = all.get(i);
+            if (part.path.isRoot() || part.path.elements().getLast().keys().isEmpty()) {
+                skipped.add(part.path);
+            } else {
+                ofParts.put(allNodes.get(i), part.path);
+            }
             found.addAll(part.remarks);
             part.outside.forEach(merge);
-            part.remarks.stream()
-                    .map(Remark::path)
-                    .filter(node -> !path.contains(node))
-                    .forEach(skipped::add);
-        });
+            for (Remark remark : part.remarks) {
+                if (!part.path.contains(remark.path())) {
+                    skipped.add(remark.path());
+                }
+            }
+        }
         if (ofWhole.stream().noneMatch(remark -> remark.status() == Remark.Status.REFUSED)) { // as for a part
-            found.addAll(new LeafAudit(omissions, (_, path) -> visits.get(path), skipped).of(root));
+            found.addAll(
+                    new LeafAudit(omissions, (_, path) -> visits.get(path), skipped::contains, ofParts::containsKey)
+                            .of(root));
         }
         return found;
     }
@@ -138,15 +224,15 @@ final class Translator {
      * they read, has changed since.
      */
     synchronized List<Wanted> sources(URI system) {
-        return parts.values().stream()
-                .map(Part::wanted)
+        return parts.stream()
+                .map(part -> part.wanted)
                 .filter(wanted -> wanted.systems().containsKey(system))
                 .toList();
     }
 
-    private static Stream<Remark> refusals(Wanted wanted) {
-        return wanted.systems().values().stream()
-                .flatMap(part -> part.violations().stream())
+    private static Stream<Remark> refusals(Stream<List<Violation>> violations) {
+        return violations
+                .flatMap(List::stream)
                 .map(violation -> new Remark(violation.path(), Remark.Status.REFUSED, REFUSED));
     }
 

@@ -1,0 +1,33 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.model.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The indexes of the lists that are read in the configurations of one target. Not thread-safe. */
+final class ListIndexes {
+    private final Map<Place, ListIndex> indexes = new HashMap<>();
+
+    private record Place(Path parent, String name, List<String> keys) {}
+
+    ListIndex of(Path parent, String name, List<String> keys, JsonNode list) {
+        var place = new Place(parent, name, keys);
+        ListIndex index = indexes.computeIfAbsent(place, _ -> new ListIndex(parent, name, keys));
+        try {
+            index.follow(list);
+            return index;
+        } catch (MisreadException e) {
+            indexes.remove(place);
+            throw e;
+        }
+    }
+
+    /** Frees the indexes of lists inside entries. Those of the outermost lists stay for the next configuration. */
+    void trim() {
+        indexes.keySet()
+                .removeIf(place -> place.parent.elements().stream()
+                        .anyMatch(element -> !element.keys().isEmpty()));
+    }
+}
