@@ -67,6 +67,16 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-adapter-kit</artifactId>
+    </dependency>
+    <!-- The adapters that come with the server. -->
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-sd-core</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-portal</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -1,5 +1,7 @@
 package dev.trimtab.app;
 
+import dev.trimtab.app.adapter.AdapterHost;
+import dev.trimtab.app.adapter.Adapters;
 import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.gnmi.GnmiServer;
 import dev.trimtab.app.identity.Account;
@@ -97,7 +99,8 @@ public final class Server implements AutoCloseable {
     private record Storage(Path folder, DataKey key, RaftConfigStore store, CheckpointFolder checkpoints) {}
 
     /** What the edges call, and what only controllers need beside it. */
-    private record Services(Targets targets, ModelPlugins plugins, ModelReport report, Edges edges) {}
+    private record Services(
+            Targets targets, ModelPlugins plugins, Adapters adapters, ModelReport report, Edges edges) {}
 
     private void open(ServerConfig config, Consumer<String> say) throws IOException {
         Path data = dataFolder(config.data());
@@ -168,14 +171,19 @@ public final class Server implements AutoCloseable {
                         .withCommitTimeout(config.limits().commitTimeout())
                         .withOperationsMax(config.limits().setOperationsMax())
                         .withModels(config.limits().models())));
-        var connector = new GnmiConnector(config.credentials(), config.limits().messageBytesMax());
+        var adapters = new Adapters();
+        var host = keep(new AdapterHost(
+                adapters,
+                config.adapters(),
+                new AdapterHost.Services(models, targets, store, store.generation(), config.credentials())));
+        var connector = new GnmiConnector(config.credentials(), config.limits().messageBytesMax(), host);
         var southbound = new Southbound(store, targets, connector, clock, NAME);
         transactions.start(storage.checkpoints(), southbound::held);
         var report = new ModelReport(models, targets, clock);
         plugins.start(report);
 
         var reads = new ReadService(targets, authorizer, audit);
-        var history = new History(store, models, authorizer);
+        var history = new History(store, targets, models, authorizer);
         var changeSets = new ChangeSets(store, transactions, reads, clock);
         var workflows = new Workflows(
                 new WorkflowServices(store, targets, transactions, reads, southbound::drives, clock),
@@ -206,7 +214,7 @@ public final class Server implements AutoCloseable {
                 audit,
                 RequestMemory.ofHeap(),
                 supervisor);
-        return new Services(targets, plugins, report, edges);
+        return new Services(targets, plugins, adapters, report, edges);
     }
 
     /** Models come first, and values in their canonical form: backends and workflows must see both. */
@@ -217,7 +225,8 @@ public final class Server implements AutoCloseable {
         supervise(PluginFolder.open(
                 config.plugins(),
                 storage.folder(),
-                new PluginFolder.Services(core.models(), services.plugins(), transactions, services.report())));
+                new PluginFolder.Services(
+                        core.models(), services.plugins(), services.adapters(), transactions, services.report())));
         Canonicalization.run(transactions, services.targets(), say);
         core.southbound()
                 .onAdoption((target, present, operations) -> transactions.commit(new Command(

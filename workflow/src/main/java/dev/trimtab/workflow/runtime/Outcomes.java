@@ -25,7 +25,7 @@ final class Outcomes {
     static Supplier<Object> present(long index, WorkflowServices parts) {
         Map<TargetId, Revision> revisions = transaction(index, parts).revisions();
         return () -> List.of(
-                TargetResult.of(index, revisions, parts.store()).stream()
+                parts.outcomes().of(index, revisions).stream()
                         .map(TargetResult::status)
                         .toList(),
                 parts.targets().require(TargetId.SYSTEM).snapshot().revision());
@@ -65,6 +65,6 @@ final class Outcomes {
     }
 
     private static List<TargetResult> answers(CommittedTransaction transaction, WorkflowServices parts) {
-        return TargetResult.of(transaction.index(), transaction.revisions(), parts.store());
+        return parts.outcomes().of(transaction.index(), transaction.revisions());
     }
 }

@@ -6,8 +6,8 @@ import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Striped;
 import dev.trimtab.core.controller.Backoff;
 import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Effect;
@@ -71,7 +71,7 @@ final class Runner implements Controller, AutoCloseable {
     private final Listeners listeners = new Listeners();
     private final SecureRandom random = new SecureRandom();
     private final AtomicBoolean isLookPlanned = new AtomicBoolean();
-    private final List<ConfigStore.Watch> watches;
+    private final List<TransactionLog.Watch> watches;
     private volatile CrashGuard crashes = CrashGuard.NONE;
 
     /**
@@ -527,7 +527,7 @@ final class Runner implements Controller, AutoCloseable {
 
     @Override
     public void close() {
-        watches.forEach(ConfigStore.Watch::close);
+        watches.forEach(TransactionLog.Watch::close);
         clock.shutdownNow();
         requests.close();
         threads.shutdown();

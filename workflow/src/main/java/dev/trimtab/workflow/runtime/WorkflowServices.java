@@ -19,4 +19,8 @@ public record WorkflowServices(
         TransactionService transactions,
         ReadService reads,
         Predicate<TargetId> backends,
-        InstantSource clock) {}
+        InstantSource clock) {
+    dev.trimtab.core.store.Outcomes outcomes() {
+        return new dev.trimtab.core.store.Outcomes(store, targets::backends);
+    }
+}

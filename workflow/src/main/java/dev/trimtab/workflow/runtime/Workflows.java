@@ -99,7 +99,7 @@ public final class Workflows implements AutoCloseable {
                 instances,
                 runner,
                 triggers,
-                new History(parts.store(), models, everything),
+                new History(parts.store(), parts.targets(), models, everything),
                 new Changes(parts.targets(), past, rights),
                 server);
     }

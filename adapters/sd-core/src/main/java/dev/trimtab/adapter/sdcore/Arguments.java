@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,24 +40,18 @@ record Arguments(AdapterSettings settings, CoreOptions cores, SdCoreSettings pat
         String listen = "";
         String folder = "";
         Optional<Path> credentials = Optional.empty();
-        Optional<Path> accounts = Optional.empty();
-        Optional<Path> authorities = Optional.empty();
-        Set<URI> forgotten = new HashSet<>();
-        SdCoreSettings defaults = SdCoreSettings.defaults();
-        Duration timeout = defaults.requestTimeout();
-        Duration perSubscriber = defaults.timeoutPerSubscriber();
+        var cores = new Cores();
         for (int i = 0; i < args.length; i += 2) {
             String value = i + 1 < args.length ? args[i + 1] : "";
             switch (args[i]) {
                 case "--listen" -> listen = value;
                 case "--data" -> folder = value;
                 case "--credentials" -> credentials = Optional.of(Path.of(value));
-                case "--accounts" -> accounts = Optional.of(Path.of(value));
-                case "--authorities" -> authorities = Optional.of(Path.of(value));
-                case "--forget" -> forgotten.add(core(value));
-                case "--request-timeout" -> timeout = millis(args[i], value);
-                case "--timeout-per-subscriber" -> perSubscriber = millis(args[i], value);
-                default -> throw new IllegalArgumentException("unknown argument '" + args[i] + "'");
+                default -> {
+                    if (!cores.take(args[i], value)) {
+                        throw new IllegalArgumentException("unknown argument '" + args[i] + "'");
+                    }
+                }
             }
         }
         int colon = listen.lastIndexOf(':');
@@ -66,9 +61,58 @@ record Arguments(AdapterSettings settings, CoreOptions cores, SdCoreSettings pat
         AdapterSettings settings = AdapterSettings.of(
                 listen.substring(0, colon), Integer.parseInt(listen.substring(colon + 1)), Path.of(folder));
         return new Arguments(
-                credentials.map(settings::withCredentials).orElse(settings),
-                new CoreOptions(forgotten, accounts, authorities),
-                defaults.withTimeouts(timeout, perSubscriber));
+                credentials.map(settings::withCredentials).orElse(settings), cores.options(), cores.patience());
+    }
+
+    /**
+     * Reads the server's settings, which have the options' names. {@code forget} has commas between its cores.
+     *
+     * @throws IllegalArgumentException with what is wrong
+     */
+    static Cores ofSettings(Map<String, String> settings) {
+        var cores = new Cores();
+        settings.forEach((name, text) -> {
+            for (String value : name.equals("forget") ? text.split("\\s*,\\s*", -1) : new String[] {text}) {
+                if (!cores.take("--" + name, value)) {
+                    throw new IllegalArgumentException(
+                            "setting adapters.sd-core." + name + " is unknown; there are accounts,"
+                                    + " authorities, forget, request-timeout and timeout-per-subscriber");
+                }
+            }
+        });
+        return cores;
+    }
+
+    /** The options that concern the cores, wherever the adapter runs. */
+    static final class Cores {
+        private final Set<URI> forgotten = new HashSet<>();
+        private Optional<Path> accounts = Optional.empty();
+        private Optional<Path> authorities = Optional.empty();
+        private Duration timeout = SdCoreSettings.defaults().requestTimeout();
+        private Duration perSubscriber = SdCoreSettings.defaults().timeoutPerSubscriber();
+
+        /** False for an option that is none of these. */
+        private boolean take(String option, String value) {
+            switch (option) {
+                case "--accounts" -> accounts = Optional.of(Path.of(value));
+                case "--authorities" -> authorities = Optional.of(Path.of(value));
+                case "--forget" -> forgotten.add(core(value));
+                case "--request-timeout" -> timeout = millis(option, value);
+                case "--timeout-per-subscriber" -> perSubscriber = millis(option, value);
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        CoreOptions options() {
+            return new CoreOptions(forgotten, accounts, authorities);
+        }
+
+        SdCoreSettings patience() {
+            return SdCoreSettings.defaults().withTimeouts(timeout, perSubscriber);
+        }
     }
 
     private static Duration millis(String option, String value) {

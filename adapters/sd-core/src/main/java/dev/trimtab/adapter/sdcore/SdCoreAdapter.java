@@ -63,6 +63,15 @@ public final class SdCoreAdapter {
 
     /** The cores and user planes behind an adapter; does nothing until it is resumed. */
     public static ObjectsBackend backend(SdCoreSettings patience, Path folder, CoreOptions cores) throws IOException {
+        return new ObjectsBackend(
+                new SdCoreTranslation(),
+                client(patience, folder, cores),
+                patience.objects(),
+                folder,
+                cores.forgotten());
+    }
+
+    static SdCoreClient client(SdCoreSettings patience, Path folder, CoreOptions cores) throws IOException {
         HttpPatience http = patience.http();
         Authorities authorities = cores.authorities().map(Authorities::of).orElse(Authorities.OF_JAVA);
         Login login = cores.accounts()
@@ -70,11 +79,6 @@ public final class SdCoreAdapter {
                 .orElse(Login.NONE);
         var client = new JsonHttp(http, login, authorities);
         Subscribers subscribers = Subscribers.open(folder.resolve("subscribers.json"), client, Clock.systemUTC());
-        return new ObjectsBackend(
-                new SdCoreTranslation(),
-                new SdCoreClient(client, subscribers, patience.timeoutPerSubscriber()),
-                patience.objects(),
-                folder,
-                cores.forgotten());
+        return new SdCoreClient(client, subscribers, patience.timeoutPerSubscriber());
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.app.gnmi;
 
+import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.GetRequest;
@@ -23,7 +24,7 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
 
     GnmiService(GnmiServices services, GnmiSettings settings, InstantSource clock) {
         var requests = new Requests(settings.target());
-        var answers = new BackendAnswers(services.southbound(), services.transactions());
+        var answers = new BackendService(services.southbound(), services.reads(), services.transactions());
         this.capabilities = new CapabilitiesCall(services.models());
         this.get = new GetCall(requests, services.reads(), settings.messageBytesMax(), clock);
         this.set = new SetCall(

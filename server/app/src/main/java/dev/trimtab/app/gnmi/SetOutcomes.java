@@ -4,8 +4,10 @@ import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.TypedValue;
@@ -23,25 +25,24 @@ import org.jspecify.annotations.Nullable;
 /** What a Set with options is told beyond gNMI's own answer. */
 final class SetOutcomes {
     private final Models models;
-    private final BackendAnswers backends;
+    private final BackendService backends;
     private final Duration applyTimeout;
 
     /** @param applyTimeout longest wait for backends where the request does not say */
-    SetOutcomes(Models models, BackendAnswers backends, Duration applyTimeout) {
+    SetOutcomes(Models models, BackendService backends, Duration applyTimeout) {
         this.models = models;
         this.backends = backends;
         this.applyTimeout = applyTimeout;
     }
 
-    /** @throws dev.trimtab.engine.failure.FailureException as {@link BackendAnswers#await} does, if it was to wait */
+    /** @throws dev.trimtab.engine.failure.FailureException with {@code Refused} or {@code OutcomeUnknown}, if it was to wait */
     SetOutcome of(Principal principal, CommitResult result, SetOptions options) {
         if (options.getDryRun()) {
             return preview(result);
         }
         boolean waits = (options.getSynchronous() || options.getUndoIfRefused()) && result.index() > 0;
-        List<TargetResult> answers = waits
-                ? backends.await(result, wait(options), options.getUndoIfRefused() ? principal : null)
-                : List.of();
+        List<TargetResult> answers =
+                waits ? await(result, wait(options), options.getUndoIfRefused() ? principal : null) : List.of();
         var outcome = withAllocated(result).setTransaction(result.index());
         addTargets(outcome, result, answers);
         return outcome.build();
@@ -54,6 +55,17 @@ final class SetOutcomes {
                         .setPath(GnmiPaths.encode(one.path()))
                         .setValue(one.value()));
         return outcome;
+    }
+
+    private List<TargetResult> await(CommitResult result, Duration wait, @Nullable Principal undoing) {
+        BackendService.Awaited awaited = backends.await(result, wait, undoing);
+        awaited.refusal().ifPresent(refused -> {
+            throw refused.asException();
+        });
+        if (!awaited.isComplete()) {
+            throw new Failure.OutcomeUnknown(Long.toString(result.index())).asException();
+        }
+        return awaited.results();
     }
 
     private Duration wait(SetOptions options) {

@@ -1,5 +1,7 @@
 package dev.trimtab.app.plugin;
 
+import dev.trimtab.app.adapter.AdapterException;
+import dev.trimtab.app.adapter.AdapterJar;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.catalog.ModelOperations;
@@ -10,6 +12,7 @@ import dev.trimtab.core.target.PluginSettings;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.pluginhost.InProcessPlugins;
 import dev.trimtab.pluginhost.PluginClient;
 import dev.trimtab.pluginhost.PluginDescription;
@@ -32,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the models of files, each file in one transaction of the principal that stands for the plugin folder. Not thread-safe.
+ * Offers the adapters of jars and makes the models of files, each file in one transaction of the principal that stands for the plugin folder. Not thread-safe.
  *
  * <p>A jar is copied before its code is run, so that whoever writes over it does not write into a running program.
  */
@@ -51,11 +54,25 @@ final class FolderModels implements AutoCloseable {
     private record Taken(
             Set<ModelId> models,
             PluginSettings plugin,
-            @Nullable InProcessPlugins running) {
+            @Nullable Code running) {
         void close() {
             if (running != null) {
                 running.close();
             }
+        }
+    }
+
+    /** The code of a jar; {@code plugins} is null if it has only adapters. */
+    private record Code(@Nullable InProcessPlugins plugins, AdapterJar adapters) {
+        List<Channel> channels() {
+            return plugins == null ? List.of() : plugins.channels();
+        }
+
+        void close() {
+            if (plugins != null) {
+                plugins.close();
+            }
+            adapters.close();
         }
     }
 
@@ -78,14 +95,17 @@ final class FolderModels implements AutoCloseable {
     }
 
     private void takeJar(Path file) throws RefusedFileException {
-        InProcessPlugins running = run(file);
+        Code running = run(file);
         var plugin = new PluginSettings.Jar(name(file));
         try {
             Map<ModelId, ModelPlugins.Offer> offers = offers(running);
             var settings = offers.values().stream()
                     .map(offer -> new ModelSettings(offer.description().model(), plugin))
                     .toList();
-            add(file, settings);
+            if (!settings.isEmpty()) {
+                add(file, settings);
+            }
+            services.adapters().offer(name(file), running.adapters());
             services.plugins().offer(name(file), offers);
             replace(name(file), new Taken(offers.keySet(), plugin, running));
         } catch (RefusedFileException | RuntimeException e) {
@@ -94,20 +114,28 @@ final class FolderModels implements AutoCloseable {
         }
     }
 
-    private InProcessPlugins run(Path file) throws RefusedFileException {
+    private Code run(Path file) throws RefusedFileException {
         try {
             Path copy = Files.createTempFile(copies, "", "-" + name(file));
             Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            boolean hasModels;
             try (var zip = new ZipFile(copy.toFile())) {
-                log.atDebug().addKeyValue("entries", zip.size()).log("a jar is whole");
+                hasModels = zip.getEntry("META-INF/services/" + ModelPlugin.class.getName()) != null;
             }
-            return InProcessPlugins.inJar(copy);
-        } catch (IOException | PluginException e) {
+            AdapterJar adapters = AdapterJar.open(copy);
+            try {
+                services.adapters().check(name(file), adapters);
+                return new Code(hasModels || adapters.isEmpty() ? InProcessPlugins.inJar(copy) : null, adapters);
+            } catch (AdapterException | RuntimeException e) {
+                adapters.close();
+                throw e;
+            }
+        } catch (IOException | PluginException | AdapterException e) {
             throw new RefusedFileException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private Map<ModelId, ModelPlugins.Offer> offers(InProcessPlugins running) throws RefusedFileException {
+    private Map<ModelId, ModelPlugins.Offer> offers(Code running) throws RefusedFileException {
         Map<ModelId, ModelPlugins.Offer> offers = new HashMap<>();
         for (Channel channel : running.channels()) {
             try {
@@ -148,6 +176,7 @@ final class FolderModels implements AutoCloseable {
     /** Takes away the code of a file that is gone, and those of its models that no target has. */
     void drop(String name) {
         services.plugins().withdraw(name);
+        services.adapters().withdraw(name);
         Taken before = taken.remove(name);
         if (before != null) {
             before.models().forEach(id -> removeUnused(id, before.plugin(), name));

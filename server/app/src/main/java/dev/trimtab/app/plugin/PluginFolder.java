@@ -1,5 +1,6 @@
 package dev.trimtab.app.plugin;
 
+import dev.trimtab.app.adapter.Adapters;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.Models;
@@ -46,7 +47,12 @@ public final class PluginFolder implements Controller {
     }
 
     /** What it works with. */
-    public record Services(Models models, ModelPlugins plugins, TransactionService transactions, ModelReport report) {}
+    public record Services(
+            Models models,
+            ModelPlugins plugins,
+            Adapters adapters,
+            TransactionService transactions,
+            ModelReport report) {}
 
     /**
      * Opens the folder, which is made where there is none.

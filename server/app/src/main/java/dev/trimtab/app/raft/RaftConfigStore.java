@@ -4,6 +4,7 @@ import dev.trimtab.app.start.StartException;
 import dev.trimtab.core.backup.BackupPart;
 import dev.trimtab.core.backup.BackupWriter;
 import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
@@ -53,6 +54,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     private final Proposer proposer;
     private final BatchProposer batches;
     private final boolean isRestored;
+    private final Origin origin;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private RaftConfigStore(
@@ -70,6 +72,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         this.node = node;
         this.view = view;
         this.proposer = proposer;
+        this.origin = data.origin();
         this.isRestored = Files.exists(data.origin().file());
         this.batches = new BatchProposer(proposer, settings.bounds().transactionBytesMax());
     }
@@ -248,18 +251,23 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         return view.read(state -> state.results(index));
     }
 
-    @Override
-    public Optional<TargetResult> applied(TargetId target) {
-        return view.read(state -> state.applied(target));
+    /** Tells this store from the one whose backup it was restored from; 0 if it was never restored. */
+    public long generation() throws IOException {
+        return origin.checksum();
     }
 
     @Override
-    public void hold(TargetId target, Set<Revision> revisions) {
-        proposer.propose(new StoreOperation.Hold(target, revisions));
+    public Optional<TargetResult> applied(BackendId backend) {
+        return view.read(state -> state.applied(backend));
     }
 
     @Override
-    public Map<TargetId, Set<Revision>> held() {
+    public void hold(BackendId backend, Set<Revision> revisions) {
+        proposer.propose(new StoreOperation.Hold(backend, revisions));
+    }
+
+    @Override
+    public Map<BackendId, Set<Revision>> held() {
         return view.read(StoreState::held);
     }
 

@@ -1,10 +1,10 @@
 package dev.trimtab.app.raft;
 
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.StoreFormat;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -49,7 +49,7 @@ sealed interface StoreOperation {
     record Acquire(String lease, String holder, long lowest) implements StoreOperation {}
 
     /** Notes what a backend may hold. */
-    record Hold(TargetId target, Set<Revision> revisions) implements StoreOperation {}
+    record Hold(BackendId backend, Set<Revision> revisions) implements StoreOperation {}
 
     /**
      * Says with which state before the log a member of a group begins.
@@ -86,9 +86,9 @@ sealed interface StoreOperation {
                     out.writeUTF(holder);
                     out.writeLong(lowest);
                 }
-                case Hold(TargetId target, var revisions) -> {
+                case Hold(BackendId backend, var revisions) -> {
                     out.writeByte(6);
-                    out.writeUTF(target.value());
+                    out.writeUTF(backend.toString());
                     StoreFormat.writeHeld(revisions, out);
                 }
                 case Join(long origin) -> {
@@ -114,7 +114,7 @@ sealed interface StoreOperation {
                 case 3 -> new CommitStaged(in.readInt(), in.readAllBytes());
                 case 4 -> new Note(StoreFormat.readList(in, StoreFormat::readResult));
                 case 5 -> new Acquire(in.readUTF(), in.readUTF(), 1); // of format 2
-                case 6 -> new Hold(new TargetId(in.readUTF()), StoreFormat.readHeld(in));
+                case 6 -> new Hold(BackendId.parse(in.readUTF()), StoreFormat.readHeld(in));
                 case 7 -> new Join(in.readLong());
                 case 8 -> new Acquire(in.readUTF(), in.readUTF(), in.readLong());
                 default -> throw new IOException("operation of unknown kind " + kind);

@@ -1,10 +1,10 @@
 package dev.trimtab.app.raft;
 
 import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.StoreState;
-import dev.trimtab.model.TargetId;
 import io.atomix.primitive.PrimitiveType;
 import io.atomix.primitive.service.BackupInput;
 import io.atomix.primitive.service.BackupOutput;
@@ -123,8 +123,8 @@ final class StoreService implements PrimitiveService {
                 results.forEach(state::record);
                 yield new StoreAnswer(index, List.of(), 0);
             }
-            case StoreOperation.Hold(TargetId target, var revisions) -> {
-                state.hold(target, revisions);
+            case StoreOperation.Hold(BackendId backend, var revisions) -> {
+                state.hold(backend, revisions);
                 yield new StoreAnswer(index, List.of(), 0);
             }
             case StoreOperation.Acquire acquire ->

@@ -35,9 +35,9 @@ record Credentials(String name, Path folder) {
         static final Pem NONE = new Pem(null, null, null);
     }
 
-    Pem pem() throws CredentialsException {
+    Pem pem() throws DialException {
         if (!Files.isDirectory(folder)) {
-            throw new CredentialsException("the server's folder of credentials has no folder '" + name + "'");
+            throw new DialException("the server's folder of credentials has no folder '" + name + "'");
         }
         var pem = new Pem(text("ca.crt"), text("tls.crt"), text("tls.key"));
         if ((pem.certificate() == null) != (pem.key() == null)) {
@@ -47,7 +47,7 @@ record Credentials(String name, Path folder) {
     }
 
     /** What each call says about who asks; empty where the folder has neither a password nor a token. */
-    Metadata login() throws CredentialsException {
+    Metadata login() throws DialException {
         String username = line("username");
         String password = line("password");
         String token = line("token");
@@ -68,7 +68,7 @@ record Credentials(String name, Path folder) {
         return login;
     }
 
-    private @Nullable String line(String file) throws CredentialsException {
+    private @Nullable String line(String file) throws DialException {
         String text = text(file);
         if (text == null) {
             return null;
@@ -80,7 +80,7 @@ record Credentials(String name, Path folder) {
         return line;
     }
 
-    private @Nullable String text(String file) throws CredentialsException {
+    private @Nullable String text(String file) throws DialException {
         Path path = folder.resolve(file);
         try {
             if (Files.size(path) > FILE_MAX) {
@@ -94,7 +94,7 @@ record Credentials(String name, Path folder) {
         }
     }
 
-    private CredentialsException problem(String reason) {
-        return new CredentialsException("credentials '" + name + "': " + reason);
+    private DialException problem(String reason) {
+        return new DialException("credentials '" + name + "': " + reason);
     }
 }

@@ -1,117 +1,23 @@
 package dev.trimtab.app.southbound;
 
-import dev.trimtab.core.target.ConnectionSettings;
-import io.grpc.CallCredentials;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
-/** Opens channels to one target's backend, each with the credentials as they are at that moment. Thread-safe. */
-final class Dialer {
-    /** After which a backend is pinged, and given up if it does not answer that either. */
-    private static final Duration SILENCE = Duration.ofSeconds(30);
-
-    private static final Duration HEARTBEAT = SILENCE.minusSeconds(5);
-
-    private final ConnectionSettings settings;
-    private final TlsContexts contexts;
-    private final int messageBytesMax;
-    private final Executor reports;
-    private final @Nullable Credentials credentials;
-
-    /**
-     * A dialer.
-     *
-     * @param folder has the folders of credentials
-     * @param reports deals with what backends report
-     */
-    Dialer(ConnectionSettings settings, TlsContexts contexts, Path folder, int messageBytesMax, Executor reports) {
-        this.reports = reports;
-        this.settings = settings;
-        this.contexts = contexts;
-        this.messageBytesMax = messageBytesMax;
-        String name = settings.security().credentials();
-        this.credentials = name == null ? null : new Credentials(name, folder.resolve(name));
-    }
-
-    List<String> addresses() {
-        return settings.addresses();
-    }
+/** Opens channels to one backend. Thread-safe. */
+interface Dialer extends AutoCloseable {
+    /** To be tried in turn. */
+    List<String> addresses();
 
     /** A channel that does not connect yet. */
-    ManagedChannel open(String address) throws CredentialsException {
-        return Heartbeat.on(builder(address).build(), HEARTBEAT);
-    }
+    ManagedChannel open(String address) throws DialException;
 
     /** A channel for what the backend reports. */
-    ManagedChannel openForReports(String address) throws CredentialsException {
-        return Heartbeat.on(builder(address).executor(reports).build(), HEARTBEAT);
-    }
-
-    private NettyChannelBuilder builder(String address) throws CredentialsException {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address, settings.port())
-                .maxInboundMessageSize(messageBytesMax)
-                .withOption(
-                        ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                        Math.toIntExact(settings.connectTimeout().toMillis()))
-                .keepAliveTime(SILENCE.toSeconds(), TimeUnit.SECONDS)
-                .keepAliveTimeout(10, TimeUnit.SECONDS)
-                .keepAliveWithoutCalls(true)
-                .idleTimeout(3650, TimeUnit.DAYS);
-        if (!settings.security().tls()) {
-            return builder.usePlaintext();
-        }
-        Credentials.Pem pem = credentials == null ? Credentials.Pem.NONE : credentials.pem();
-        builder.sslContext(contexts.of(credentials == null ? "" : credentials.name(), pem));
-        if (settings.security().name() != null) {
-            builder.overrideAuthority(settings.security().name());
-        }
-        if (credentials != null) {
-            credentials.login(); // says now what is wrong with the files
-            if (pem.authority() != null) { // also without a password: there may be one later
-                builder.intercept(new Login(credentials));
-            }
-        }
-        return builder;
-    }
+    ManagedChannel openForReports(String address) throws DialException;
 
     /** What is wrong when a call fails in this way, in words for whoever configures the target. */
-    String explain(String address, Status status) {
-        return ConnectionProblem.of(address, settings, status);
-    }
+    String explain(String address, Status status);
 
-    /** Sends name and password, or the token, with each call. */
-    private static final class Login extends CallCredentials implements ClientInterceptor {
-        private final Credentials credentials;
-
-        Login(Credentials credentials) {
-            this.credentials = credentials;
-        }
-
-        @Override
-        public <A, B> ClientCall<A, B> interceptCall(MethodDescriptor<A, B> method, CallOptions options, Channel next) {
-            return next.newCall(method, options.withCallCredentials(this));
-        }
-
-        @Override
-        public void applyRequestMetadata(RequestInfo request, Executor executor, MetadataApplier applier) {
-            try {
-                applier.apply(credentials.login());
-            } catch (CredentialsException e) {
-                applier.fail(Status.UNAUTHENTICATED.withDescription(e.getMessage()));
-            }
-        }
-    }
+    @Override
+    default void close() {}
 }

@@ -72,12 +72,12 @@ final class GnmiConnection implements AutoCloseable {
     void report(Consumer<Channel> call) {
         try {
             call.accept(reports());
-        } catch (CredentialsException e) {
+        } catch (DialException e) {
             failed(String.valueOf(e.getMessage()));
         }
     }
 
-    private synchronized Channel reports() throws CredentialsException {
+    private synchronized Channel reports() throws DialException {
         if (reports != null) {
             return reports;
         }
@@ -105,7 +105,7 @@ final class GnmiConnection implements AutoCloseable {
             ManagedChannel opened = dialer.open(next);
             channel = opened;
             Thread.ofVirtual().name("trimtab-connect").start(() -> follow(opened, next));
-        } catch (CredentialsException e) {
+        } catch (DialException e) {
             Thread.ofVirtual().name("trimtab-connect").start(() -> failed(String.valueOf(e.getMessage())));
         }
     }
@@ -187,5 +187,6 @@ final class GnmiConnection implements AutoCloseable {
         if (channel != null) {
             channel.shutdownNow();
         }
+        dialer.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.app.southbound;
 
+import dev.trimtab.app.adapter.AdapterHost;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -12,6 +13,7 @@ import java.util.concurrent.Executors;
 public final class GnmiConnector implements Connector {
     private final Path credentials;
     private final int messageBytesMax;
+    private final AdapterHost adapters;
     private final TlsContexts contexts = new TlsContexts();
     /** One thread for the reports of all backends: however many there are, the others have the processors for changes. */
     private final Executor reports = Executors.newSingleThreadExecutor(
@@ -23,15 +25,19 @@ public final class GnmiConnector implements Connector {
      * @param credentials folder with a folder for each name that the targets' settings have
      * @param messageBytesMax largest answer taken from a backend
      */
-    public GnmiConnector(Path credentials, int messageBytesMax) {
+    public GnmiConnector(Path credentials, int messageBytesMax, AdapterHost adapters) {
+        this.adapters = adapters;
         this.credentials = credentials;
         this.messageBytesMax = messageBytesMax;
     }
 
     @Override
     public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
-        var connection =
-                new GnmiConnection(new Dialer(settings, contexts, credentials, messageBytesMax, reports), onSession);
+        ConnectionSettings.Embedded adapter = settings.adapter();
+        Dialer dialer = adapter == null
+                ? new NetworkDialer(settings, contexts, credentials, messageBytesMax, reports)
+                : new InProcessDialer(adapters, target, adapter, reports);
+        var connection = new GnmiConnection(dialer, onSession);
         connection.dial();
         return new GnmiBackend(target, connection, settings);
     }

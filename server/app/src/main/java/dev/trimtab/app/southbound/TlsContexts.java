@@ -17,7 +17,7 @@ final class TlsContexts {
     private record Made(Credentials.Pem pem, SslContext context) {}
 
     /** @param name of the folder that the files are in; empty for none */
-    SslContext of(String name, Credentials.Pem pem) throws CredentialsException {
+    SslContext of(String name, Credentials.Pem pem) throws DialException {
         Made present = made.get(name);
         if (present == null || !present.pem().equals(pem)) {
             present = new Made(pem, make(name, pem));
@@ -26,7 +26,7 @@ final class TlsContexts {
         return present.context();
     }
 
-    private static SslContext make(String name, Credentials.Pem pem) throws CredentialsException {
+    private static SslContext make(String name, Credentials.Pem pem) throws DialException {
         SslContextBuilder context = GrpcSslContexts.forClient();
         try {
             if (pem.authority() != null) {
@@ -37,7 +37,7 @@ final class TlsContexts {
             }
             return context.build();
         } catch (IllegalArgumentException | SSLException e) {
-            throw new CredentialsException("credentials '" + name
+            throw new DialException("credentials '" + name
                     + "': ca.crt and tls.crt must have certificates as PEM, tls.key its private key as PKCS#8");
         }
     }

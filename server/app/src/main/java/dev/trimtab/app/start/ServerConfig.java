@@ -1,5 +1,6 @@
 package dev.trimtab.app.start;
 
+import dev.trimtab.app.adapter.AdapterConfig;
 import dev.trimtab.app.audit.AuditSettings;
 import dev.trimtab.app.identity.ClientCertificates;
 import dev.trimtab.app.oidc.OidcSettings;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  *     .key}
  * @param credentials folder with what the server shows to backends; {@code credentials}, default {@code credentials}
  * @param plugins the code of models beyond the program's own
+ * @param adapters those that run inside the server
  * @param gnmi where gNMI is served; {@code gnmi-address}, {@code gnmi-port}, default 127.0.0.1 and 9339
  * @param gnmiTarget the target of gNMI requests that name none; {@code gnmi-target}, without it they are refused
  * @param rest where REST is served; {@code rest-address}, {@code rest-port}, default 127.0.0.1 and 8080
@@ -57,6 +60,7 @@ public record ServerConfig(
         DataKeyFile dataKey,
         Path credentials,
         PluginConfig plugins,
+        AdapterConfig adapters,
         Address gnmi,
         Optional<TargetId> gnmiTarget,
         Address rest,
@@ -179,6 +183,7 @@ public record ServerConfig(
                 settings.dataKey(Path.of(settings.text("data", "data"))),
                 Path.of(settings.text("credentials", "credentials")),
                 settings.plugins(),
+                settings.adapters(Path.of(settings.text("data", "data"))),
                 new Address(settings.text("gnmi-address", "127.0.0.1"), settings.number("gnmi-port", 0, 65535, 9339)),
                 settings.target("gnmi-target"),
                 new Address(settings.text("rest-address", "127.0.0.1"), settings.number("rest-port", 0, 65535, 8080)),
@@ -418,6 +423,21 @@ public record ServerConfig(
             Optional<PemTls> own = certificate.map(file -> PemTls.read(file, key.orElseThrow()));
             Optional<SSLContext> tls = hasTls ? Optional.of(ClientTls.context(authorities, own)) : Optional.empty();
             return Optional.of(new OpaSettings(address, timeout, keptFor, token, tls));
+        }
+
+        /** Each adapter checks its own settings when it starts. The cache is not encrypted, so it is not in the data folder. */
+        AdapterConfig adapters(Path data) {
+            Map<String, Map<String, String>> ofAdapters = new TreeMap<>();
+            for (String key : values.keySet()) {
+                Matcher parts = AdapterConfig.KEY.matcher(key);
+                if (parts.matches()) {
+                    ofAdapters
+                            .computeIfAbsent(parts.group(1), _ -> new TreeMap<>())
+                            .put(parts.group(2), text(key, ""));
+                }
+            }
+            Path folder = data.toAbsolutePath().normalize();
+            return new AdapterConfig(Path.of(text("adapter-cache", folder + ".cache")), ofAdapters);
         }
 
         PluginConfig plugins() {

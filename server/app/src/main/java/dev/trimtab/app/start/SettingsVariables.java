@@ -1,5 +1,6 @@
 package dev.trimtab.app.start;
 
+import dev.trimtab.app.adapter.AdapterConfig;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -7,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Reads settings from the environment: {@code TRIMTAB_REST_PORT} is {@code rest-port}. An empty variable counts as not set. */
+/** Reads settings from the environment: {@code TRIMTAB_REST_PORT} is {@code rest-port}, and {@code __} is a dot. An empty variable counts as not set. */
 final class SettingsVariables {
     private static final String PREFIX = "TRIMTAB_";
     /** Those of the client commands, the start script and the build. */
@@ -23,7 +24,7 @@ final class SettingsVariables {
 
     /** The variable of a setting. */
     static String name(String key) {
-        return PREFIX + key.toUpperCase(Locale.ROOT).replace('-', '_');
+        return PREFIX + key.toUpperCase(Locale.ROOT).replace('-', '_').replace(".", "__");
     }
 
     /**
@@ -40,7 +41,11 @@ final class SettingsVariables {
             if (!name.startsWith(PREFIX) || value.isBlank() || isForeign(name, value)) {
                 return;
             }
-            String key = keyOfName.get(name);
+            String spelled = name.substring(PREFIX.length())
+                    .toLowerCase(Locale.ROOT)
+                    .replace("__", ".")
+                    .replace('_', '-');
+            String key = AdapterConfig.KEY.matcher(spelled).matches() ? spelled : keyOfName.get(name);
             if (key == null) {
                 warn.accept("variable " + name + " names no setting and is ignored");
             } else {

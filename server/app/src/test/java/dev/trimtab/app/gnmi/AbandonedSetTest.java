@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.ListenableFuture;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
@@ -54,7 +54,7 @@ class AbandonedSetTest {
     private void assertThatNothingIsCommittedOf(
             gNMIGrpc.gNMIFutureStub impatient, Consumer<ListenableFuture<SetResponse>> leave) throws Exception {
         var busy = new CountDownLatch(1);
-        try (ConfigStore.Watch _ = fixture.store.watch(() -> {
+        try (TransactionLog.Watch _ = fixture.store.watch(() -> {
             busy.countDown();
             awaitWithoutException(released);
         })) {

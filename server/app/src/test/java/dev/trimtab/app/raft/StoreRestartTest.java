@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStoreContract;
 import dev.trimtab.core.store.Proposal;
@@ -43,7 +44,7 @@ class StoreRestartTest {
         try (var store = open()) {
             store.commit(List.of(proposal(LEAF_1, 0, "a"), proposal(LEAF_2, 0, "b")));
             store.record(List.of(applied));
-            store.hold(LEAF_2, Set.of(new Revision(1)));
+            store.hold(BackendId.of(LEAF_2), Set.of(new Revision(1)));
             term = store.acquire("m", "node");
             store.commit(List.of(Proposal.ofRecords(List.of(RecordChange.create("draft/1", new byte[] {7})))));
         }
@@ -51,8 +52,8 @@ class StoreRestartTest {
         try (var store = open()) {
             assertThat(store.read(1, 10)).extracting(ConfigStoreContract::text).containsExactly("a", "b");
             assertThat(store.results(1)).containsExactly(applied);
-            assertThat(store.applied(LEAF_1)).contains(applied);
-            assertThat(store.held())
+            assertThat(store.applied(BackendId.of(LEAF_1))).contains(applied);
+            assertThat(store.heldOfTargets())
                     .containsOnly(
                             Map.entry(LEAF_1, Set.of(new Revision(1))), Map.entry(LEAF_2, Set.of(new Revision(1))));
             assertThat(store.acquire("m", "node")).isGreaterThan(term);

@@ -3,7 +3,7 @@ package dev.trimtab.app.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TransactionLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -29,7 +29,7 @@ class ClientPresenceTest {
     private final CountDownLatch busy = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private RestFixture rest;
-    private ConfigStore.Watch watch;
+    private TransactionLog.Watch watch;
     private Future<RestFixture.Answer> first;
 
     /** The committer is busy with a first change until it is released. */

@@ -9,6 +9,7 @@ import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.identity.TestAccounts;
 import dev.trimtab.app.identity.Tokens;
+import dev.trimtab.app.rest.RestFixture.Answer;
 import dev.trimtab.app.rest.http.RestServices;
 import dev.trimtab.app.rest.http.RestSettings;
 import dev.trimtab.app.start.Proxies;
@@ -31,6 +32,7 @@ import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.pick.PickService;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.southbound.Backends;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.ConfigStore;
@@ -148,7 +150,7 @@ final class RestFixture implements AutoCloseable {
         identities = Identities.of(
                 store, authorizer, Tokens.open(store, Tokens.Settings.DEFAULT, clock), List.of(), audit, clock);
         var reads = new ReadService(targets, authorizer, audit);
-        var history = new History(store, models, authorizer);
+        var history = new History(store, targets, models, authorizer);
         var changeSets = new ChangeSets(store, transactions, reads, clock);
         workflows = new Workflows(
                 new WorkflowServices(store, targets, transactions, reads, _ -> false, clock), models, authorizer);
@@ -263,9 +265,9 @@ final class RestFixture implements AutoCloseable {
     }
 
     /** Every target has a backend when a test says so. */
-    private final class AnsweringBackends implements RestServices.Backends {
+    private final class AnsweringBackends implements Backends {
         @Override
-        public boolean has(TargetId target) {
+        public boolean drives(TargetId target) {
             return hasBackend && !target.equals(TargetId.SYSTEM);
         }
 
@@ -280,7 +282,7 @@ final class RestFixture implements AutoCloseable {
         }
 
         @Override
-        public DeviceConfiguration read(TargetId target) {
+        public DeviceConfiguration read(TargetId target, String backend) {
             return device;
         }
 
@@ -290,7 +292,7 @@ final class RestFixture implements AutoCloseable {
         }
 
         @Override
-        public List<TargetResult> await(long index, Map<TargetId, Revision> revisions, Duration wait) {
+        public List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait) {
             return answers.stream()
                     .map(one -> new TargetResult(
                             one.target(), index, one.revision(), one.status(), one.time(), one.message()))

@@ -249,6 +249,6 @@ class ConnectionTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED);
-        backend = new GnmiConnector(folder, 1 << 20).connect(new TargetId("leaf"), settings, () -> {});
+        backend = new GnmiConnector(folder, 1 << 20, NoAdapters.HOST).connect(new TargetId("leaf"), settings, () -> {});
     }
 }

@@ -110,7 +110,7 @@ class GnmiBackendTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED);
-        backend = new GnmiConnector(java.nio.file.Path.of("none"), 1 << 20)
+        backend = new GnmiConnector(java.nio.file.Path.of("none"), 1 << 20, NoAdapters.HOST)
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);
     }

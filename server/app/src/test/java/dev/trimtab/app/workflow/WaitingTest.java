@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
@@ -92,7 +93,7 @@ final class WaitingTest {
         var later = server.targets.require(Configured.ACME).snapshot();
 
         server.store.record(List.of(new TargetResult(
-                Configured.ACME,
+                BackendId.of(Configured.ACME),
                 later.transaction(),
                 later.revision(),
                 TargetResult.Status.APPLIED,

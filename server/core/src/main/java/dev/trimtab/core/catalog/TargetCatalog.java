@@ -1,5 +1,7 @@
 package dev.trimtab.core.catalog;
 
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift;
 import dev.trimtab.core.target.TargetSettings;
@@ -11,6 +13,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,39 +89,93 @@ public final class TargetCatalog {
     public Optional<TargetSettings> find(TargetId target, @Nullable NormalizedNode root) {
         return list.find(keys(target), root)
                 .filter(leaves -> leaves.keySet().containsAll(MODEL))
-                .map(leaves -> new TargetSettings(
-                        target, new ModelId(leaf(leaves, "/model"), leaf(leaves, "/version")), connection(leaves)));
+                .map(leaves -> settings(target, leaves));
     }
 
-    private static @Nullable ConnectionSettings connection(Map<Path, List<String>> leaves) {
-        if (!leaves.containsKey(Path.parse("/connection/address"))) {
+    private static TargetSettings settings(TargetId target, Map<Path, List<String>> leaves) {
+        var model = new ModelId(leaf(leaves, "/model"), leaf(leaves, "/version"));
+        var access = new AdapterAccess(
+                all(leaves, "/adapter-access/host"),
+                all(leaves, "/adapter-access/repository"),
+                all(leaves, "/adapter-access/credentials"));
+        Map<String, Map<Path, List<String>>> ofBackends = new HashMap<>();
+        leaves.forEach((path, values) -> {
+            PathElement first = path.elements().getFirst();
+            if (first.name().equals("connection") || first.name().equals("backend")) {
+                ofBackends
+                        .computeIfAbsent(first.keys().getOrDefault("name", BackendId.DEFAULT), _ -> new HashMap<>())
+                        .put(new Path(path.elements().subList(1, path.elements().size())), values);
+            }
+        });
+        Map<String, ConnectionSettings> backends = new HashMap<>();
+        ofBackends.forEach((name, own) -> backends.compute(name, (_, _) -> connection(own, model, access)));
+        return new TargetSettings(target, model, backends);
+    }
+
+    /** Null for one that, in a draft, names neither an address nor an adapter yet. */
+    private static @Nullable ConnectionSettings connection(
+            Map<Path, List<String>> leaves, ModelId model, AdapterAccess access) {
+        String adapter = optional(leaves, "/adapter");
+        String address = optional(leaves, "/address");
+        if (adapter == null && address == null) {
             return null;
         }
-        List<String> addresses = new ArrayList<>(List.of(leaf(leaves, "/connection/address")));
-        addresses.addAll(leaves.getOrDefault(Path.parse("/connection/other-address"), List.of()));
+        Duration requestTimeout = seconds(leaves, "/request-timeout");
+        var drift = new Drift(
+                Drift.Policy.valueOf(leaf(leaves, "/drift").toUpperCase(Locale.ROOT)),
+                seconds(leaves, "/drift-interval"));
+        boolean deletes = leaf(leaves, "/on-removal").equals("delete");
+        if (adapter != null) {
+            return ConnectionSettings.of(
+                    new ConnectionSettings.Embedded(adapter, model, options(leaves), access),
+                    requestTimeout,
+                    drift,
+                    deletes);
+        }
+        List<String> addresses = new ArrayList<>(all(leaves, "/address"));
+        addresses.addAll(all(leaves, "/other-address"));
         return new ConnectionSettings(
                 addresses,
-                Integer.parseInt(leaf(leaves, "/connection/port")),
+                Integer.parseInt(leaf(leaves, "/port")),
                 new ConnectionSettings.Security(
-                        Boolean.parseBoolean(leaf(leaves, "/connection/tls")),
-                        optional(leaves, "/connection/tls-name"),
-                        optional(leaves, "/connection/credentials")),
-                Duration.ofSeconds(Long.parseLong(leaf(leaves, "/connection/connect-timeout"))),
-                Duration.ofSeconds(Long.parseLong(leaf(leaves, "/connection/request-timeout"))),
-                Boolean.parseBoolean(leaf(leaves, "/connection/exclusive")),
-                new Drift(
-                        Drift.Policy.valueOf(leaf(leaves, "/connection/drift").toUpperCase(Locale.ROOT)),
-                        Duration.ofSeconds(Long.parseLong(leaf(leaves, "/connection/drift-interval")))),
+                        Boolean.parseBoolean(leaf(leaves, "/tls")),
+                        optional(leaves, "/tls-name"),
+                        optional(leaves, "/credentials")),
+                seconds(leaves, "/connect-timeout"),
+                requestTimeout,
+                Boolean.parseBoolean(leaf(leaves, "/exclusive")),
+                drift,
                 messages(leaves),
-                leaf(leaves, "/connection/on-removal").equals("delete"));
+                deletes,
+                null);
+    }
+
+    private static Map<String, String> options(Map<Path, List<String>> leaves) {
+        Map<String, String> options = new HashMap<>();
+        leaves.forEach((path, values) -> {
+            PathElement first = path.elements().getFirst();
+            if (first.name().equals("option")
+                    && path.elements().getLast().name().equals("value")) {
+                options.put(Objects.requireNonNull(first.keys().get("name")), values.getFirst());
+            }
+        });
+        return options;
     }
 
     private static ConnectionSettings.Messages messages(Map<Path, List<String>> leaves) {
-        String bytesMax = optional(leaves, "/connection/message-bytes-max");
+        String bytesMax = optional(leaves, "/message-bytes-max");
         return bytesMax == null
                 ? ConnectionSettings.Messages.UNBOUNDED
                 : new ConnectionSettings.Messages(
-                        Long.parseLong(bytesMax), Boolean.parseBoolean(leaf(leaves, "/connection/send-in-parts")));
+                        Long.parseLong(bytesMax), Boolean.parseBoolean(leaf(leaves, "/send-in-parts")));
+    }
+
+    private static Duration seconds(Map<Path, List<String>> leaves, String path) {
+        return Duration.ofSeconds(Long.parseLong(leaf(leaves, path)));
+    }
+
+    private static List<String> all(Map<Path, List<String>> leaves, String path) {
+        return leaves.getOrDefault(Path.parse(path), List.of());
     }
 
     private static @Nullable String optional(Map<Path, List<String>> leaves, String path) {

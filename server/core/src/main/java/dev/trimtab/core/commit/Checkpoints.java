@@ -153,8 +153,7 @@ final class Checkpoints {
      */
     private Checkpoint withHeld(
             Checkpoint checkpoint, Map<SavedTarget, TargetSnapshot> snapshots, Set<ModelId> served) {
-        Map<TargetId, Set<Revision>> known = new HashMap<>();
-        store.held().forEach((target, all) -> known.put(target, new HashSet<>(all)));
+        Map<TargetId, Set<Revision>> known = store.heldOfTargets();
         Map<TargetId, Revision> present = new HashMap<>();
         checkpoint
                 .targets()

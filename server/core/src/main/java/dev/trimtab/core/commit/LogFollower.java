@@ -87,7 +87,7 @@ final class LogFollower {
      */
     void restore(CheckpointFolder folder, Supplier<Collection<TargetSnapshot>> held) throws IOException {
         Optional<Checkpoint> newest =
-                folder.newest(checkpoint -> isOfThisLog(checkpoint) && checkpoint.has(store.held()));
+                folder.newest(checkpoint -> isOfThisLog(checkpoint) && checkpoint.has(store.heldOfTargets()));
         boolean isDeleted = store.firstIndex() > 1;
         if (newest.isEmpty() && (isDeleted || store.lastIndex() > (long) CHECKPOINTS_REPLAYED_MAX * folder.every())) {
             newest = newestOfAll(folder);

@@ -1,7 +1,7 @@
 package dev.trimtab.core.event;
 
 import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -17,7 +17,7 @@ final class Answers {
     /** Most transactions that are watched. What became of an older one, the answers to newer ones say too. */
     static final int WATCHED_MAX = 100;
 
-    private final ConfigStore store;
+    private final Outcomes outcomes;
     private final Deque<Watched> watched = new ArrayDeque<>();
 
     /**
@@ -38,8 +38,8 @@ final class Answers {
         }
     }
 
-    Answers(ConfigStore store) {
-        this.store = store;
+    Answers(Outcomes outcomes) {
+        this.outcomes = outcomes;
     }
 
     /** Watches a transaction from here on; answers with what there is already. */
@@ -60,7 +60,7 @@ final class Answers {
         if (one.open().isEmpty()) {
             return List.of();
         }
-        List<TargetResult> results = TargetResult.of(one.index(), one.open(), store);
+        List<TargetResult> results = outcomes.of(one.index(), one.open());
         List<TargetResult> news = new ArrayList<>(results);
         news.removeIf(result -> !one.tell(result));
         return news;

@@ -3,8 +3,8 @@ package dev.trimtab.core.event;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.store.TransactionLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,11 +47,11 @@ public final class EventReader implements AutoCloseable {
         this.status = new Status(sources, principal);
         this.reports = new Reports(sources.reads(), principal);
         this.drafts = new Drafts(sources.changeSets(), principal);
-        this.answers = new Answers(sources.store());
+        this.answers = new Answers(sources.history().outcomes());
         this.history = sources.history();
         this.principal = principal;
         this.log = new LogReader(sources, principal, Math.max(0, known - Answers.WATCHED_MAX));
-        ConfigStore.Watch watch = sources.store().watch(news::call);
+        TransactionLog.Watch watch = sources.store().watch(news::call);
         this.ends = List.of(watch::close, sources.reads().feed().watch(news::call), whenClosed);
     }
 

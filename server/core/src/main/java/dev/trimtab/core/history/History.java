@@ -7,8 +7,10 @@ import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -36,13 +38,15 @@ public final class History {
     private static final String HIDDEN = "the reason is shown to those who may read all of the target";
 
     private final ConfigStore store;
+    private final Outcomes outcomes;
     private final Models models;
     private final VisibleChanges visible;
     private final Authorizer authorizer;
     private final EarlierTargets earlier;
 
-    public History(ConfigStore store, Models models, Authorizer authorizer) {
+    public History(ConfigStore store, Targets targets, Models models, Authorizer authorizer) {
         this.store = store;
+        this.outcomes = new Outcomes(store, targets::backends);
         this.models = models;
         this.visible = new VisibleChanges(models, authorizer);
         this.authorizer = authorizer;
@@ -209,9 +213,14 @@ public final class History {
         return seen(principal, transaction)
                 .map(seen -> new Entry(
                         seen,
-                        TargetResult.of(seen.index(), seen.revisions(), store).stream()
+                        outcomes.of(seen.index(), seen.revisions()).stream()
                                 .map(result -> seen(principal, result))
                                 .toList()));
+    }
+
+    /** What backends answered, whoever asks; {@link #seen(Principal, TargetResult)} filters it. */
+    public Outcomes outcomes() {
+        return outcomes;
     }
 
     /** An answer of a backend, whose reason may name any place of the target: it is for those who may read all of it. */

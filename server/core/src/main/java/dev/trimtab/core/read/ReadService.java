@@ -134,9 +134,7 @@ public final class ReadService {
 
     /** Whether a target has a backend, which may report its state. */
     public boolean hasBackend(TargetId target) {
-        return targets.settings(target)
-                .filter(settings -> settings.connection() != null)
-                .isPresent();
+        return !targets.backends(target).isEmpty();
     }
 
     /** The targets that have one, whoever may see them. */

@@ -3,7 +3,6 @@ package dev.trimtab.core.southbound;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Remark;
 import dev.trimtab.core.southbound.drift.Adoption;
@@ -11,20 +10,15 @@ import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.southbound.drift.DriftWatch;
 import dev.trimtab.core.southbound.reconcile.AdapterRecord;
-import dev.trimtab.core.southbound.reconcile.Backlog;
 import dev.trimtab.core.southbound.reconcile.Holdings;
-import dev.trimtab.core.southbound.reconcile.LateSets;
 import dev.trimtab.core.southbound.reconcile.Mastership;
-import dev.trimtab.core.southbound.reconcile.Reconciler;
 import dev.trimtab.core.southbound.reconcile.Releases;
 import dev.trimtab.core.southbound.reconcile.Results;
-import dev.trimtab.core.southbound.reconcile.SentRevisions;
-import dev.trimtab.core.southbound.state.Accounting;
 import dev.trimtab.core.southbound.state.InitialSync;
-import dev.trimtab.core.southbound.state.Observation;
-import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.core.southbound.state.StateReports;
+import dev.trimtab.core.southbound.state.TargetState;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Change;
 import dev.trimtab.core.target.ChangeFeed;
@@ -33,29 +27,23 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Has one reconciler for each target with a connection, and hands it the target's changes.
- *
- * <p>Thread-safe.
- */
-public final class Southbound implements AutoCloseable {
+/** Has one {@link BackendController} for each backend of each target, and hands it the target's changes. Thread-safe. */
+public final class Southbound implements Backends, AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
@@ -64,13 +52,13 @@ public final class Southbound implements AutoCloseable {
     private final Connector connector;
     private final InstantSource clock;
     private final Mastership mastership;
+    private final Outcomes outcomes;
     private final Results results;
     private final StateReports reports;
     private final Holdings holdings;
     private final Releases releases;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
-    private final Map<TargetId, DriftWatch> watches = new ConcurrentHashMap<>();
     private volatile Adoption adoption = (target, _, _) -> {
         throw new IllegalStateException("nobody takes over what " + target + " has");
     };
@@ -81,16 +69,12 @@ public final class Southbound implements AutoCloseable {
     private long seen;
     private volatile boolean closed;
 
+    /** The controllers of one target's backends. */
     private record Running(
-            TargetSettings settings,
-            Backlog backlog,
-            StateReport report,
-            Accounting accounting,
-            Supervised reconciler) {
+            TargetSettings settings, TargetState state, List<BackendController> backends, List<Supervised> threads) {
         void end() {
-            reconciler.cancel();
-            backlog.close();
-            report.end();
+            threads.forEach(Supervised::cancel);
+            backends.forEach(BackendController::end);
         }
     }
 
@@ -104,7 +88,8 @@ public final class Southbound implements AutoCloseable {
         this.connector = connector;
         this.clock = clock;
         this.mastership = new Mastership(store, holder);
-        this.results = new Results(store);
+        this.outcomes = new Outcomes(store, targets::backends);
+        this.results = new Results(store, outcomes);
         this.reports = new StateReports(targets, clock);
         this.holdings = new Holdings(store, targets);
         this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
@@ -144,86 +129,88 @@ public final class Southbound implements AutoCloseable {
         adoption = by;
     }
 
-    /** Compares what the target's backend has with what it was given; empty where that cannot be known now. */
+    private synchronized List<BackendController> backends(TargetId target) {
+        Running present = running.get(target);
+        return present == null ? List.of() : present.backends();
+    }
+
+    @Override
     public Optional<Drift> drift(TargetId target) {
-        DriftWatch watch = watches.get(target);
+        List<Optional<Drift>> all = new ArrayList<>();
         try {
-            return watch == null ? Optional.empty() : watch.ask();
+            for (BackendController backend : backends(target)) {
+                Optional<DriftWatch> watch = backend.watch();
+                all.add(watch.isEmpty() ? Optional.empty() : watch.get().ask());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
+        return all.stream()
+                .flatMap(Optional::stream)
+                .filter(drift -> drift.count() > 0)
+                .findFirst()
+                .or(() -> all.isEmpty() || all.contains(Optional.<Drift>empty()) ? Optional.empty() : all.getFirst());
     }
 
-    /** Gives the target's backend its configuration again, whatever it has. */
+    @Override
     public void correct(TargetId target) {
-        DriftWatch watch = watches.get(target);
-        if (watch != null) {
-            watch.correct();
-        }
+        backends(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::correct));
     }
 
-    /**
-     * All that the target's backend has configured.
-     *
-     * @throws FailureException if it has none, or that does not answer or does not tell
-     */
-    public DeviceConfiguration read(TargetId target) {
-        DriftWatch watch = watches.get(target);
-        if (watch == null && drives(target)) { // it was added a moment ago
-            throw new Failure.Unavailable("the backend", PAUSE).asException();
+    @Override
+    public DeviceConfiguration read(TargetId target, String backend) {
+        Set<String> names = targets.backends(target);
+        if (names.isEmpty()) {
+            throw new Failure.FailedPrecondition("target " + target + " has no backend").asException();
         }
-        if (watch == null) {
-            throw new Failure.FailedPrecondition("target " + target + " has no backend", List.of()).asException();
+        if (backend.isEmpty() ? names.size() > 1 : !names.contains(backend)) {
+            throw new Failure.FailedPrecondition(
+                            "name one of the backends of target " + target + ": " + String.join(", ", names))
+                    .asException();
         }
-        return watch.read(targets.require(target).snapshot().served());
+        return backends(target).stream()
+                .filter(one -> backend.isEmpty() || one.id().name().equals(backend))
+                .findFirst()
+                .flatMap(BackendController::watch)
+                .orElseThrow(
+                        () -> new Failure.Unavailable("the backend", PAUSE).asException()) // it was added a moment ago
+                .read(targets.require(target).snapshot().served());
     }
 
-    /** Compares the target's backend with what it was given now, not at its time. */
+    /** Compares the target's backends with what they were given now, not at their time. */
     public void compare(TargetId target) {
-        DriftWatch watch = watches.get(target);
-        if (watch != null) {
-            watch.look();
-        }
+        backends(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::look));
     }
 
-    /** What the target's adapter says is not sent as it is written; empty for a device, and until the adapter has answered. */
+    @Override
     public Optional<List<Remark>> remarks(TargetId target) {
-        Running present;
-        synchronized (this) {
-            present = running.get(target);
-        }
-        return present == null ? Optional.empty() : present.accounting().all();
+        return backends(target).stream()
+                .flatMap(backend -> backend.remarks().stream())
+                .reduce((some, more) ->
+                        Stream.concat(some.stream(), more.stream()).distinct().toList());
     }
 
     /** Has the targets of an adapter send again at once what it has refused. */
     private synchronized void retryAt(ConnectionSettings adapter) {
-        for (Running present : running.values()) {
-            ConnectionSettings connection = present.settings().connection();
-            if (connection != null && AdapterRecord.address(connection).equals(AdapterRecord.address(adapter))) {
-                present.backlog().signal();
-            }
-        }
+        running.values().stream()
+                .flatMap(present -> present.backends().stream())
+                .filter(backend -> AdapterRecord.address(backend.connection()).equals(AdapterRecord.address(adapter)))
+                .forEach(backend -> backend.backlog().signal());
     }
 
-    /** Whether there is a connection to the target's backend. */
-    public synchronized boolean reaches(TargetId target) {
-        Running present = running.get(target);
-        return present != null && present.report().isConnected();
+    @Override
+    public boolean reaches(TargetId target) {
+        List<BackendController> all = backends(target);
+        return !all.isEmpty() && all.stream().allMatch(BackendController::isConnected);
     }
 
-    /** Whether the target has a backend, which is kept as the configuration says. */
+    @Override
     public boolean drives(TargetId target) {
-        return targets.settings(target)
-                .map(settings -> settings.connection() != null)
-                .orElse(false);
+        return !targets.backends(target).isEmpty();
     }
 
-    /**
-     * What the backends answered to a transaction, once all that have a connection did, or what there is after {@code wait}.
-     *
-     * @param revisions the transaction's targets, each with the revision it came to
-     */
+    @Override
     public List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait)
             throws InterruptedException {
         Map<TargetId, Revision> asked = new HashMap<>(revisions);
@@ -231,137 +218,75 @@ public final class Southbound implements AutoCloseable {
         return results.await(index, asked, wait);
     }
 
-    /** Starts, ends or restarts a target's reconciler as its settings say. */
+    @Override
+    public List<Standing> standings(long index, TargetId target, Revision revision) {
+        List<BackendController> all = backends(target);
+        if (all.stream().allMatch(backend -> backend.id().isDefault())) {
+            return List.of();
+        }
+        Map<String, Optional<TargetResult>> answers = outcomes.ofBackends(index, target, revision);
+        return all.stream()
+                .map(backend -> new Standing(
+                        backend.id().name(),
+                        answers.getOrDefault(backend.id().name(), Optional.empty())
+                                .map(TargetResult::status),
+                        backend.isConnected()))
+                .toList();
+    }
+
+    /** Starts, ends or restarts a target's controllers as its settings say. */
     private synchronized void follow(TargetId target) {
         TargetSettings wanted = targets.settings(target).orElse(null);
         Running present = running.get(target);
         if (wanted == null && !closed) {
-            releases.removed(target, present == null ? null : present.settings().connection());
+            releases.removed(
+                    target,
+                    present == null ? List.of() : present.settings().backends().values());
         }
         if (present != null && !present.settings().equals(wanted)) {
-            present.report().withdraw();
+            present.backends().forEach(BackendController::withdraw);
             present.end();
+            present.state().withdraw();
             running.remove(target);
             present = null;
         }
         if (closed || present != null) {
             return;
         }
-        var report = new StateReport(target, reports, clock);
+        var state = new TargetState(
+                target, wanted == null ? Set.of() : wanted.backends().keySet(), reports);
         if (wanted == null) {
-            report.removed();
-        } else if (wanted.connection() == null) {
-            report.unconnected();
+            state.removed();
+        } else if (wanted.backends().isEmpty()) {
+            state.unconnected();
         } else {
-            running.put(target, launch(wanted, wanted.connection(), report));
+            running.put(target, launch(wanted, state));
         }
     }
 
-    private Running launch(TargetSettings settings, ConnectionSettings connection, StateReport report) {
-        var backlog = new Backlog();
-        var accounting = new Accounting(report);
-        Supervised reconciler =
-                supervisor.start(new TargetController(settings, connection, report, accounting, backlog));
-        return new Running(settings, backlog, report, accounting, reconciler);
+    private Running launch(TargetSettings settings, TargetState state) {
+        var common = new BackendController.Shared(
+                targets,
+                connector,
+                mastership,
+                holdings,
+                results,
+                releases,
+                initialSync,
+                (target, present, operations) -> adoption.commit(target, present, operations),
+                supervisor,
+                clock);
+        List<BackendController> backends = settings.backends().keySet().stream()
+                .map(name -> new BackendController(settings, name, state, common))
+                .toList();
+        return new Running(
+                settings,
+                state,
+                backends,
+                backends.stream().map(supervisor::start).toList());
     }
 
-    /** Runs a target's reconciler and its drift check. After a failure both begin again, with a new term and connection. */
-    private final class TargetController implements Controller {
-        private final TargetSettings settings;
-        private final ConnectionSettings connection;
-        private final StateReport report;
-        private final Accounting accounting;
-        private final Backlog backlog;
-        private final LateSets lateSets;
-
-        TargetController(
-                TargetSettings settings,
-                ConnectionSettings connection,
-                StateReport report,
-                Accounting accounting,
-                Backlog backlog) {
-            this.settings = settings;
-            this.connection = connection;
-            this.report = report;
-            this.accounting = accounting;
-            this.backlog = backlog;
-            this.lateSets = new LateSets(clock, connection.requestTimeout());
-        }
-
-        @Override
-        public String name() {
-            return "reconciler";
-        }
-
-        @Override
-        public String subject() {
-            return settings.target().value();
-        }
-
-        @Override
-        public boolean isLeaderOnly() {
-            return true;
-        }
-
-        @Override
-        public void run(Context supervision) {
-            TargetId target = settings.target();
-            releases.recordRemoval(target);
-            long term = mastership.next();
-            SentRevisions held = takeOver(target, backlog);
-            if (held == null) {
-                return;
-            }
-            backlog.signal();
-            var context = new Reconciler.Context(
-                    settings, connection, held, lateSets, targets, results, report, accounting, releases, clock);
-            Backend backend = connect(context, backlog);
-            var watch = new DriftWatch(context, backend, backlog, adoption);
-            watches.put(target, watch);
-            Supervised driftCheck = supervisor.start(watch);
-            Runnable onApplied = () -> {
-                supervision.succeeded();
-                applied(target, watch);
-            };
-            try {
-                new Reconciler(context, backend, backlog, term, onApplied, watch::look).run();
-            } finally {
-                driftCheck.cancel();
-                watch.end();
-                watches.remove(target, watch);
-            }
-        }
-    }
-
-    private void applied(TargetId target, DriftWatch watch) {
-        initialSync.confirmed(target);
-        watch.applied();
-    }
-
-    /** A connection whose news wake the reconciler, and have the backend looked at. */
-    private Backend connect(Reconciler.Context context, Backlog backlog) {
-        TargetId target = context.settings().target();
-        var backend = new AtomicReference<Backend>();
-        var observation = targets.find(target)
-                .map(view -> new Observation(target, view.model(), targets, context.report(), clock, initialSync));
-        Runnable onSession = () -> {
-            backlog.signal();
-            Backend connected = backend.get();
-            if (connected != null) {
-                observation.ifPresent(looks -> looks.look(connected));
-            }
-        };
-        backend.set(connector.connect(target, context.connection(), onSession));
-        onSession.run(); // the first session may have come before there was anybody to look
-        return backend.get();
-    }
-
-    /** What the backend may hold; null for a reconciler that was ended, which must not take it from the one that follows. */
-    private synchronized @Nullable SentRevisions takeOver(TargetId target, Backlog backlog) {
-        return backlog.isClosed() ? null : holdings.take(target);
-    }
-
-    /** Hands each change to its target's reconciler. */
+    /** Hands each change to the reconcilers of its target. */
     private final class Dispatcher implements Controller {
         @Override
         public String name() {
@@ -403,17 +328,18 @@ public final class Southbound implements AutoCloseable {
     }
 
     private synchronized void hand(Change change) {
-        Running present = running.get(change.target());
-        if (present != null && change.tree() == Change.Tree.INTENDED) {
-            present.backlog().add(change);
+        if (change.tree() == Change.Tree.INTENDED) {
+            backends(change.target()).forEach(backend -> backend.backlog().add(change));
         }
     }
 
     /** Each reconciler finds out by itself what has changed. */
     private synchronized void tellOfMissedChanges() {
         running.forEach((target, present) -> targets.find(target).ifPresent(view -> {
-            present.backlog().missed(view.snapshot().revision());
-            present.backlog().signal();
+            for (BackendController backend : present.backends()) {
+                backend.backlog().missed(view.snapshot().revision());
+                backend.backlog().signal();
+            }
         }));
     }
 
@@ -427,11 +353,11 @@ public final class Southbound implements AutoCloseable {
         }
         stopping.forEach(present -> {
             present.end();
-            present.reconciler().interrupt();
+            present.threads().forEach(Supervised::interrupt);
         });
         long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
         for (Running present : stopping) { // an answer that has just come is still recorded
-            present.reconciler().awaitStop(Duration.ofNanos(end - System.nanoTime()));
+            present.threads().forEach(thread -> thread.awaitStop(Duration.ofNanos(end - System.nanoTime())));
         }
         releases.close();
         shared.forEach(Supervised::close);

@@ -1,123 +1,21 @@
 package dev.trimtab.core.store;
 
-import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
 /**
- * Durable, totally ordered log of transactions with a compare-and-set on the states of their targets.
+ * The four ports that one replicated log serves. Code that needs one of them takes only that.
  *
  * <p>Thread-safe. All calls block; call them from virtual threads or from a thread of one's own. Two implementations of equal
  * standing: {@link #inMemory()} and the Raft store of the server.
  */
-public interface ConfigStore extends AutoCloseable {
-
-    /**
-     * Commits a batch as one entry of the log, with one fsync, in order.
-     *
-     * <p>Each proposal is judged on top of the ones before it: the ones whose targets are as they were built on get the next indexes
-     * without a gap, the others answer {@link CommitOutcome.Conflict} and change nothing. What was built on a refused proposal is
-     * refused too, in this batch and in every later one. Records are judged and changed with their proposal; one that is not as the
-     * proposal wants it answers {@link CommitOutcome.RecordConflict}.
-     *
-     * @param batch not empty; a proposal's payload may have any size up to the store's documented maximum
-     * @return one outcome a proposal, in the same order; when it returns, every committed one is durable
-     * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} (nothing was proposed), {@code
-     *     OutcomeUnknown} (proposed, the answer was lost), {@code Malformed} (a payload or a record is too large) or {@code Throttled}
-     *     (no room for more records)
-     */
-    List<CommitOutcome> commit(List<Proposal> batch);
-
-    /** Index of the newest committed transaction; 0 when there is none. Indexes begin at 1 and have no gap. */
-    long lastIndex();
-
-    /** Index of the oldest transaction that is kept; 1 when there is none. Another node may keep more, or fewer. */
-    long firstIndex();
-
-    /**
-     * Deletes transactions before {@code index}. Some may stay: this node needs them for a restart, or they share a file with newer ones.
-     * The newest transaction always stays.
-     */
-    void deleteBefore(long index);
-
-    /**
-     * Committed transactions in the order of their indexes, without gap.
-     *
-     * @param from first index wanted, at least 1; where it is deleted, the answer begins at {@link #firstIndex}
-     * @param max most transactions to give, at least 1; fewer are given where they end or grow large, but at least one
-     * @return empty when {@code from} is after the last index
-     */
-    List<CommittedTransaction> read(long from, int max);
-
-    /** The transaction {@code index}; empty when it is deleted, or was never committed. */
-    default Optional<CommittedTransaction> transaction(long index) {
-        return index < 1
-                ? Optional.empty()
-                : read(index, 1).stream().findFirst().filter(found -> found.index() == index);
+public interface ConfigStore extends TransactionLog, ResultStore, RecordStore, LeaseStore, AutoCloseable {
+    @Override
+    default boolean change(List<RecordChange> changes) {
+        return commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
     }
-
-    /**
-     * The newest transactions below {@code index} that changed {@code target}, the newest first. Costs what it gives, however many
-     * transactions lie between.
-     *
-     * @param index {@code Long.MAX_VALUE} for the newest of all
-     * @param max most transactions to give, at least 1; fewer are given where they end or grow large, but at least one
-     * @return empty when no transaction that is kept, below {@code index}, changed {@code target}
-     */
-    List<CommittedTransaction> before(TargetId target, long index, int max);
-
-    /** Notes what a backend answered; replaces the earlier note of the same transaction and target. Durable on return. */
-    void record(List<TargetResult> results);
-
-    /** What the backends answered to transaction {@code index}; empty while none has. */
-    List<TargetResult> results(long index);
-
-    /** The target's newest result with status {@link TargetResult.Status#APPLIED}, with all that was skipped so far; empty while there is none. */
-    Optional<TargetResult> applied(TargetId target);
-
-    /**
-     * Notes of which revisions of a target's configuration its backend may hold something; replaces the earlier note. Durable on return.
-     *
-     * <p>{@link #record} keeps the note true: of a backend that confirmed a revision, the older ones are dropped.
-     */
-    void hold(TargetId target, Set<Revision> revisions);
-
-    /** For each target the revisions of which its backend may hold something. */
-    Map<TargetId, Set<Revision>> held();
-
-    /**
-     * A number greater than every number given before, for any lease; the fencing term of the new holder of {@code lease}. Durable on return.
-     *
-     * @param lease name of what is held, at most 200 characters
-     * @param holder who holds it now, for people
-     */
-    long acquire(String lease, String holder);
-
-    /** A record that {@link #commit} has made; empty where there is none. */
-    Optional<StoredRecord> find(String key);
-
-    /** The records whose keys begin with {@code prefix}, in the order of their keys. */
-    List<StoredRecord> records(String prefix);
-
-    /**
-     * Calls {@code wakeUp} soon after each commit or record. A hint: calls may be merged, may come without news and may be late; the
-     * reader reads the log. It must return quickly.
-     *
-     * @return closes the watch
-     */
-    Watch watch(Runnable wakeUp);
 
     @Override
     void close();
-
-    /** Ends a watch when closed; a second close does nothing. */
-    interface Watch extends AutoCloseable {
-        @Override
-        void close();
-    }
 
     /** A store on maps of this process, gone with it; for tests and trials. */
     static ConfigStore inMemory() {

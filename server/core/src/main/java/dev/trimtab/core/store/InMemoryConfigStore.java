@@ -85,21 +85,21 @@ final class InMemoryConfigStore implements ConfigStore {
     }
 
     @Override
-    public Optional<TargetResult> applied(TargetId target) {
+    public Optional<TargetResult> applied(BackendId backend) {
         synchronized (state) {
-            return state.applied(target);
+            return state.applied(backend);
         }
     }
 
     @Override
-    public void hold(TargetId target, Set<Revision> revisions) {
+    public void hold(BackendId backend, Set<Revision> revisions) {
         synchronized (state) {
-            state.hold(target, revisions);
+            state.hold(backend, revisions);
         }
     }
 
     @Override
-    public Map<TargetId, Set<Revision>> held() {
+    public Map<BackendId, Set<Revision>> held() {
         synchronized (state) {
             return state.held();
         }

@@ -6,6 +6,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,14 @@ import java.util.TreeMap;
 final class Records {
     static final int KEY_CHARS_MAX = 500;
     static final int VALUE_BYTES_MAX = 1 << 20;
+    private static final int LEDGER_ENTRY_BYTES_MAX = 16 << 20;
 
     /** Each kind of record has its own quota, so that none can take the room of another. All are on the heap, and in each snapshot. */
     enum Quota {
         CHANGE_SETS("change-sets/", "change sets", 32),
         WORKFLOWS("workflows/", "workflow instances", 64),
+        /** What adapters have made follows from the configuration, which has its own bounds. Refusing it would orphan objects. */
+        LEDGERS("ledgers/", "ledgers", Long.MAX_VALUE >> 21),
         OTHERS("", "accounts, sessions and other records", 64);
 
         private final String prefix;
@@ -35,9 +39,14 @@ final class Records {
         }
 
         static Quota of(String key) {
-            return key.startsWith(CHANGE_SETS.prefix)
-                    ? CHANGE_SETS
-                    : key.startsWith(WORKFLOWS.prefix) ? WORKFLOWS : OTHERS;
+            return Arrays.stream(values())
+                    .filter(quota -> key.startsWith(quota.prefix))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        int valueBytesMax() {
+            return this == LEDGERS ? LEDGER_ENTRY_BYTES_MAX : VALUE_BYTES_MAX;
         }
     }
 
@@ -53,10 +62,11 @@ final class Records {
         Map<Quota, Long> growth = new EnumMap<>(Quota.class);
         for (RecordChange change : changes) {
             int size = change.value().map(value -> value.length).orElse(0);
-            if (change.key().length() > KEY_CHARS_MAX || size > VALUE_BYTES_MAX) {
+            int sizeMax = Quota.of(change.key()).valueBytesMax();
+            if (change.key().length() > KEY_CHARS_MAX || size > sizeMax) {
                 throw new Failure.Malformed(
                                 Path.ROOT,
-                                "a record has at most " + VALUE_BYTES_MAX + " bytes and a key of " + KEY_CHARS_MAX
+                                "a record has at most " + sizeMax + " bytes and a key of " + KEY_CHARS_MAX
                                         + " characters; this one has " + size + " and "
                                         + change.key().length())
                         .asException();

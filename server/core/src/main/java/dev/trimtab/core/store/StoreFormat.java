@@ -120,7 +120,7 @@ public final class StoreFormat {
     }
 
     public static void writeResult(TargetResult result, DataOutput out) throws IOException {
-        out.writeUTF(result.target().value());
+        out.writeUTF(result.backend().toString());
         out.writeLong(result.index());
         out.writeLong(result.revision().value());
         int status = switch (result.status()) {
@@ -147,13 +147,13 @@ public final class StoreFormat {
     }
 
     public static TargetResult readResult(DataInput in) throws IOException {
-        var target = new TargetId(in.readUTF());
+        var backend = BackendId.parse(in.readUTF());
         long index = in.readLong();
         var revision = new Revision(in.readLong());
         int status = in.readByte();
         Instant time = Instant.ofEpochSecond(in.readLong(), in.readInt());
         var result = new TargetResult(
-                        target, index, revision, status(status & ~(SKIPS | UNDONE | ISOLATED)), time, in.readUTF())
+                        backend, index, revision, status(status & ~(SKIPS | UNDONE | ISOLATED)), time, in.readUTF())
                 .undoneBy((status & UNDONE) == 0 ? 0 : in.readLong());
         result = (status & ISOLATED) == 0 ? result : result.isolated();
         return (status & SKIPS) == 0 ? result : result.skipping(new Skipped(readRuns(in), readRuns(in)));

@@ -99,26 +99,26 @@ public final class StoreState {
         answers.record(result);
     }
 
-    /** See {@link ConfigStore#hold}. */
-    public void hold(TargetId target, Set<Revision> revisions) {
-        answers.hold(target, revisions);
+    /** See {@link ResultStore#hold}. */
+    public void hold(BackendId backend, Set<Revision> revisions) {
+        answers.hold(backend, revisions);
     }
 
-    public Map<TargetId, Set<Revision>> held() {
+    public Map<BackendId, Set<Revision>> held() {
         return answers.held();
     }
 
-    /** See {@link ConfigStore#results}. */
+    /** See {@link ResultStore#results}. */
     public List<TargetResult> results(long index) {
         return answers.to(index);
     }
 
-    /** See {@link ConfigStore#applied}. */
-    public Optional<TargetResult> applied(TargetId target) {
-        return answers.applied(target);
+    /** See {@link ResultStore#applied}. */
+    public Optional<TargetResult> applied(BackendId backend) {
+        return answers.applied(backend);
     }
 
-    /** See {@link ConfigStore#acquire}. */
+    /** See {@link LeaseStore#acquire}. */
     public long acquire(String lease) {
         return acquire(lease, 1);
     }
@@ -132,12 +132,12 @@ public final class StoreState {
         return term;
     }
 
-    /** See {@link ConfigStore#find}. */
+    /** See {@link RecordStore#find}. */
     public Optional<StoredRecord> record(String key) {
         return records.find(key);
     }
 
-    /** See {@link ConfigStore#records}. */
+    /** See {@link RecordStore#records}. */
     public List<StoredRecord> records(String prefix) {
         return records.startingWith(prefix);
     }

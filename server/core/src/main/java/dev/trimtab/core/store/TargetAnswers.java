@@ -2,7 +2,6 @@ package dev.trimtab.core.store;
 
 import com.google.common.collect.Range;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -19,76 +18,76 @@ import java.util.stream.Collectors;
 
 /** What the backends answered, as far back as it still says something, and what they may hold. Not thread-safe. */
 final class TargetAnswers {
-    private final Map<Long, Map<TargetId, TargetResult>> results = new HashMap<>();
-    /** The transactions in {@link #results} by target and status, so that many confirmations displace no refusal. */
+    private final Map<Long, Map<BackendId, TargetResult>> results = new HashMap<>();
+    /** The transactions in {@link #results} by backend and status, so that many confirmations displace no refusal. */
     private final Map<Kind, NavigableSet<Long>> answered = new HashMap<>();
 
-    private final Map<TargetId, TargetResult> applied = new HashMap<>();
-    private final Map<TargetId, NavigableSet<Revision>> held = new HashMap<>();
+    private final Map<BackendId, TargetResult> applied = new HashMap<>();
+    private final Map<BackendId, NavigableSet<Revision>> held = new HashMap<>();
 
     /** @param isPlain whether it is a confirmation that says no more than any later one does */
-    private record Kind(TargetId target, TargetResult.Status status, boolean isPlain) {}
+    private record Kind(BackendId backend, TargetResult.Status status, boolean isPlain) {}
 
     void record(TargetResult result) {
         if (result.status() == TargetResult.Status.APPLIED && !result.isIsolated()) {
             advance(result); // first: the note replaces a refusal of the same transaction
             confirm(result);
         }
-        TargetResult before = results.getOrDefault(result.index(), Map.of()).get(result.target());
+        TargetResult before = results.getOrDefault(result.index(), Map.of()).get(result.backend());
         long undoneBy = Math.max(result.undoneBy(), before == null ? 0 : before.undoneBy()); // a retry does not know
         note(result.skipping(Skipped.NONE).undoneBy(undoneBy));
     }
 
     /** The newest confirmation has what all of them skipped. Each counts only for the revisions since the one before it. */
     private void advance(TargetResult result) {
-        TargetResult before = applied.get(result.target());
+        TargetResult before = applied.get(result.backend());
         long from = before == null ? 0 : before.revision().value();
         long to = result.revision().value();
         Skipped skipped = before == null ? Skipped.NONE : before.skipped();
         if (to > from + 1) {
-            skipped = skipped.and(result.skipped(), Range.closedOpen(from + 1, to), refusedEnd(result.target()));
+            skipped = skipped.and(result.skipped(), Range.closedOpen(from + 1, to), refusedEnd(result.backend()));
         }
         if (to >= from) {
-            applied.put(result.target(), result.skipping(skipped));
+            applied.put(result.backend(), result.skipping(skipped));
         }
     }
 
     /** The revision after the newest one that was refused, and with it all that waited; 0 if none was. */
-    private long refusedEnd(TargetId target) {
-        NavigableSet<Long> refused = answered.get(new Kind(target, TargetResult.Status.REFUSED, false));
+    private long refusedEnd(BackendId backend) {
+        NavigableSet<Long> refused = answered.get(new Kind(backend, TargetResult.Status.REFUSED, false));
         if (refused == null || refused.isEmpty()) {
             return 0;
         }
-        Map<TargetId, TargetResult> toNewest = Objects.requireNonNull(results.get(refused.last()));
-        return Objects.requireNonNull(toNewest.get(target)).revision().value() + 1;
+        Map<BackendId, TargetResult> toNewest = Objects.requireNonNull(results.get(refused.last()));
+        return Objects.requireNonNull(toNewest.get(backend)).revision().value() + 1;
     }
 
     /** What is newer may be under way already. */
     private void confirm(TargetResult result) {
-        NavigableSet<Revision> revisions = held.computeIfAbsent(result.target(), _ -> new TreeSet<>());
+        NavigableSet<Revision> revisions = held.computeIfAbsent(result.backend(), _ -> new TreeSet<>());
         revisions.headSet(result.revision(), false).clear();
         revisions.add(result.revision());
     }
 
-    void hold(TargetId target, Set<Revision> revisions) {
-        held.put(target, new TreeSet<>(revisions));
+    void hold(BackendId backend, Set<Revision> revisions) {
+        held.put(backend, new TreeSet<>(revisions));
     }
 
-    Map<TargetId, Set<Revision>> held() {
+    Map<BackendId, Set<Revision>> held() {
         return held.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, entry -> Set.copyOf(entry.getValue())));
     }
 
     private void note(TargetResult result) {
         TargetResult before =
-                results.computeIfAbsent(result.index(), _ -> new TreeMap<>()).put(result.target(), result);
+                results.computeIfAbsent(result.index(), _ -> new TreeMap<>()).put(result.backend(), result);
         if (before != null) {
             like(before).remove(before.index());
         }
         NavigableSet<Long> alike = like(result);
         alike.add(result.index());
         if (alike.size() > TargetResult.KEPT) {
-            forget(alike.removeFirst(), result.target());
+            forget(alike.removeFirst(), result.backend());
         }
     }
 
@@ -96,12 +95,12 @@ final class TargetAnswers {
         boolean isPlain = result.status() == TargetResult.Status.APPLIED
                 && result.message().isEmpty()
                 && !result.isIsolated();
-        return answered.computeIfAbsent(new Kind(result.target(), result.status(), isPlain), _ -> new TreeSet<>());
+        return answered.computeIfAbsent(new Kind(result.backend(), result.status(), isPlain), _ -> new TreeSet<>());
     }
 
-    private void forget(long index, TargetId target) {
-        Map<TargetId, TargetResult> toTransaction = Objects.requireNonNull(results.get(index));
-        toTransaction.remove(target);
+    private void forget(long index, BackendId backend) {
+        Map<BackendId, TargetResult> toTransaction = Objects.requireNonNull(results.get(index));
+        toTransaction.remove(backend);
         if (toTransaction.isEmpty()) {
             results.remove(index);
         }
@@ -111,8 +110,8 @@ final class TargetAnswers {
         return List.copyOf(results.getOrDefault(index, Map.of()).values());
     }
 
-    Optional<TargetResult> applied(TargetId target) {
-        return Optional.ofNullable(applied.get(target));
+    Optional<TargetResult> applied(BackendId backend) {
+        return Optional.ofNullable(applied.get(backend));
     }
 
     void writeTo(DataOutput out) throws IOException {
@@ -129,20 +128,20 @@ final class TargetAnswers {
             note(StoreFormat.readResult(in));
         }
         for (TargetResult result : StoreFormat.readList(in, StoreFormat::readResult)) {
-            applied.put(result.target(), result);
+            applied.put(result.backend(), result);
             confirm(result);
         }
     }
 
     void writeHeld(DataOutput out) throws IOException {
         StoreFormat.writeList(List.copyOf(new TreeMap<>(held).entrySet()), out, (one, to) -> {
-            to.writeUTF(one.getKey().value());
+            to.writeUTF(one.getKey().toString());
             StoreFormat.writeHeld(one.getValue(), to);
         });
     }
 
     void readHeld(DataInput in) throws IOException {
-        StoreFormat.readList(in, from -> Map.entry(new TargetId(from.readUTF()), StoreFormat.readHeld(from)))
+        StoreFormat.readList(in, from -> Map.entry(BackendId.parse(from.readUTF()), StoreFormat.readHeld(from)))
                 .forEach(one -> hold(one.getKey(), one.getValue()));
     }
 }

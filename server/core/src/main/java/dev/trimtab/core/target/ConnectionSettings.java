@@ -1,16 +1,19 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.model.ModelId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to reach a target's backend, a gNMI server.
+ * How to reach a backend, a gNMI server.
  *
  * @param addresses names or addresses, at least one; they are tried in turn
- * @param port 1 to 65535
+ * @param port 1 to 65535; 0 for an adapter inside the server
  * @param exclusive whether all that the backend has configured is this target's, and may be replaced as a whole
  * @param deletesOnRemoval whether an adapter deletes the target's objects at its systems when the target is removed
+ * @param adapter the adapter inside the server that is the backend; null for one that is reached over the network
  */
 public record ConnectionSettings(
         List<String> addresses,
@@ -21,7 +24,8 @@ public record ConnectionSettings(
         boolean exclusive,
         Drift drift,
         Messages messages,
-        boolean deletesOnRemoval) {
+        boolean deletesOnRemoval,
+        @Nullable Embedded adapter) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
     }
@@ -36,7 +40,30 @@ public record ConnectionSettings(
             boolean exclusive,
             Drift drift,
             Messages messages) {
-        this(addresses, port, security, connectTimeout, requestTimeout, exclusive, drift, messages, false);
+        this(addresses, port, security, connectTimeout, requestTimeout, exclusive, drift, messages, false, null);
+    }
+
+    /** Settings for an adapter inside the server. Its name stands in the place of an address. */
+    public static ConnectionSettings of(
+            Embedded adapter, Duration requestTimeout, Drift drift, boolean deletesOnRemoval) {
+        return new ConnectionSettings(
+                List.of(adapter.name()),
+                0,
+                Security.NONE,
+                requestTimeout,
+                requestTimeout,
+                true,
+                drift,
+                Messages.UNBOUNDED,
+                deletesOnRemoval,
+                adapter);
+    }
+
+    /** An adapter inside the server, with all that it is started with. */
+    public record Embedded(String name, ModelId model, Map<String, String> options, AdapterAccess access) {
+        public Embedded {
+            options = Map.copyOf(options);
+        }
     }
 
     /**

@@ -2,12 +2,17 @@ package dev.trimtab.core.target;
 
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
-import org.jspecify.annotations.Nullable;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One entry of {@code /system/targets/target}.
  *
- * @param connection how to reach the backend; null for a target without one, whose intended configuration is all there is
+ * @param backends how to reach each backend, by its name; none for a target whose intended configuration is all there is
  */
-public record TargetSettings(
-        TargetId target, ModelId model, @Nullable ConnectionSettings connection) {}
+public record TargetSettings(TargetId target, ModelId model, Map<String, ConnectionSettings> backends) {
+    public TargetSettings {
+        backends = Collections.unmodifiableSortedMap(new TreeMap<>(backends));
+    }
+}

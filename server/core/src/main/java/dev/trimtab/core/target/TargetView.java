@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
-import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /** One target's intended configuration and operational state at one moment; immutable. */
 public final class TargetView {
@@ -20,7 +19,13 @@ public final class TargetView {
     private final @Nullable OperationalSnapshot operational;
 
     /** What the target, or the server about it, reports; and when it last changed. */
-    record OperationalSnapshot(DataTreeSnapshot tree, Instant time) {}
+    record OperationalSnapshot(Tree tree, Instant time) {}
+
+    /** An immutable tree. Two are never equal, so that comparing views costs nothing. */
+    @FunctionalInterface
+    interface Tree {
+        Optional<NormalizedNode> readNode(YangInstanceIdentifier id);
+    }
 
     TargetView(TargetSnapshot intended, @Nullable OperationalSnapshot operational) {
         this.intended = intended;

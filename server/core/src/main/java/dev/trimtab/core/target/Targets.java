@@ -15,10 +15,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
@@ -35,6 +40,7 @@ public final class Targets {
     private final Map<TargetId, TargetView> views = new ConcurrentHashMap<>();
     private final Map<TargetId, TargetSettings> settings = new ConcurrentHashMap<>();
     private final Map<TargetId, DataTree> operational = new HashMap<>();
+    private final Map<TargetId, Map<String, Report>> reports = new ConcurrentHashMap<>();
     private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<TargetSnapshot>> followers = new CopyOnWriteArrayList<>();
     private final ChangeFeed feed;
@@ -70,6 +76,11 @@ public final class Targets {
     /** Settings of a target; empty for {@code system} and for one that does not exist. */
     public Optional<TargetSettings> settings(TargetId target) {
         return Optional.ofNullable(settings.get(target));
+    }
+
+    /** The names of a target's backends. */
+    public Set<String> backends(TargetId target) {
+        return settings(target).map(one -> one.backends().keySet()).orElse(Set.of());
     }
 
     /** In the order of their names; {@code system} is one of them. */
@@ -131,15 +142,38 @@ public final class Targets {
     }
 
     /**
-     * Shows what a target's backend reports now. It has no place in the feed: who wants to know compares views, and is told the newest
+     * Shows what one of a target's backends reports now, together with what the others do. It has no place in the feed: who wants to know compares views, and is told the newest
      * values however many there were. No commit waits for it.
      *
      * @param state a tree of {@code model}; null when nothing is known any more
      */
-    public void show(TargetId target, LoadedModel model, @Nullable DataTreeSnapshot state, Instant time) {
-        OperationalSnapshot reported = state == null ? null : new OperationalSnapshot(state, time);
-        views.computeIfPresent(target, (_, view) -> view.model().equals(model) ? view.reporting(reported) : view);
+    public void show(
+            TargetId target, String backend, LoadedModel model, @Nullable DataTreeSnapshot state, Instant time) {
+        reports.compute(target, (_, before) -> {
+            Map<String, Report> all = before == null ? new TreeMap<>() : before;
+            if (state != null) {
+                all.put(
+                        backend,
+                        new Report(
+                                model,
+                                state.readNode(YangInstanceIdentifier.of()).orElseThrow()));
+            } else {
+                all.computeIfPresent(backend, (_, report) -> report.model().equals(model) ? null : report);
+            }
+            OperationalSnapshot reported = all.values().stream()
+                    .filter(report -> report.model().equals(model))
+                    .map(Report::root)
+                    .reduce(BothTrees::merge)
+                    .map(root ->
+                            new OperationalSnapshot(id -> NormalizedNodes.findNode(root, id.getPathArguments()), time))
+                    .orElse(null);
+            views.computeIfPresent(target, (_, view) -> view.model().equals(model) ? view.reporting(reported) : view);
+            return all.isEmpty() ? null : all;
+        });
     }
+
+    /** What one backend reports. */
+    private record Report(LoadedModel model, NormalizedNode root) {}
 
     /**
      * Notes what the server observes, in the order of the feed.
@@ -159,7 +193,7 @@ public final class Targets {
             if (changed.isEmpty()) {
                 return;
             }
-            var view = new TargetView(before.snapshot(), new OperationalSnapshot(tree.takeSnapshot(), time));
+            var view = new TargetView(before.snapshot(), new OperationalSnapshot(tree.takeSnapshot()::readNode, time));
             views.put(target, view);
             feed.publish(
                     TreeFootprint.octets(candidate),

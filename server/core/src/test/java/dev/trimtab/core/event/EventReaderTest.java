@@ -59,7 +59,7 @@ final class EventReaderTest {
                   leaf size { type uint32; } leaf secret { type uint32; } }
                 """);
         server = new TestServer(models, Plugins.NONE, EventReaderTest::access);
-        var history = new History(server.store(), server.models(), EventReaderTest::access);
+        var history = new History(server.store(), server.targets(), server.models(), EventReaderTest::access);
         var reads = new ReadService(server.targets(), EventReaderTest::access);
         changeSets = new ChangeSets(server.store(), server.service(), reads, Clock.systemUTC());
         events = new Events(server.store(), history, reads, server.targets(), server.models(), changeSets, 3);
@@ -333,7 +333,7 @@ final class EventReaderTest {
 
     @Test
     void aFewUsersCannotTakeAllReaders() {
-        var history = new History(server.store(), server.models(), EventReaderTest::access);
+        var history = new History(server.store(), server.targets(), server.models(), EventReaderTest::access);
         var reads = new ReadService(server.targets(), EventReaderTest::access);
         events = new Events(server.store(), history, reads, server.targets(), server.models(), changeSets, 40);
         List<EventReader> readers = new ArrayList<>();

@@ -201,7 +201,7 @@ class DriftWatchTest {
         addTheDevice("report");
         backends.getLast().configure("/ports/port[name=theirs]", "{\"name\":\"theirs\",\"mtu\":9000}");
 
-        DeviceConfiguration found = southbound.read(LEAF);
+        DeviceConfiguration found = southbound.read(LEAF, "");
 
         assertThat(found.json()).contains("theirs", "p1");
         assertThat(found.foreign()).isEmpty();

@@ -8,6 +8,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
@@ -21,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -237,8 +239,8 @@ class EvidenceTest {
         long undo = server.service().undo(TestServer.ADMIN, refusal).undoneBy();
 
         await().atMost(LONG).until(() -> rules(device.configuration()).isEmpty());
-        await().untilAsserted(() -> assertThat(
-                        TargetResult.of(refusal.index(), Map.of(LEAF, refusal.revision()), server.store()))
+        await().untilAsserted(() -> assertThat(new Outcomes(server.store(), _ -> Set.of())
+                        .of(refusal.index(), Map.of(LEAF, refusal.revision())))
                 .extracting(TargetResult::status, TargetResult::undoneBy)
                 .containsExactly(tuple(TargetResult.Status.SUPERSEDED, undo)));
     }
@@ -280,7 +282,7 @@ class EvidenceTest {
         CommitResult committed = server.commit(operations);
         return await().atMost(LONG)
                 .until(
-                        () -> TargetResult.of(committed.index(), committed.revisions(), server.store()),
+                        () -> new Outcomes(server.store(), _ -> Set.of()).of(committed.index(), committed.revisions()),
                         all -> !all.isEmpty())
                 .getFirst();
     }

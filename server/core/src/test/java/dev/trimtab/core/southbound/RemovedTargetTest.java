@@ -13,7 +13,10 @@ import dev.trimtab.core.southbound.reconcile.SentRevisions;
 import dev.trimtab.core.southbound.state.Accounting;
 import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.core.southbound.state.StateReports;
+import dev.trimtab.core.southbound.state.TargetState;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
@@ -23,6 +26,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -54,10 +58,12 @@ class RemovedTargetTest {
                         }
                         return null;
                     });
-            var held = new SentRevisions(SHOP, ConfigStore.inMemory(), List.of());
+            var held = new SentRevisions(BackendId.of(SHOP), ConfigStore.inMemory(), List.of());
             held.handOver(); // this comes first
-            var report =
-                    new StateReport(SHOP, new StateReports(server.targets(), Clock.systemUTC()), Clock.systemUTC());
+            var report = new StateReport(
+                    new TargetState(SHOP, Set.of("default"), new StateReports(server.targets(), Clock.systemUTC())),
+                    "default",
+                    Clock.systemUTC());
             var releases = new Releases(
                     server.store(),
                     server.targets(),
@@ -65,12 +71,13 @@ class RemovedTargetTest {
                     new Mastership(server.store(), "server-1"),
                     _ -> {});
             var context = new Reconciler.Context(
+                    BackendId.of(SHOP),
                     settings,
-                    Objects.requireNonNull(settings.connection()),
+                    Objects.requireNonNull(settings.backends().get("default")),
                     held,
                     new LateSets(Clock.systemUTC(), Duration.ZERO),
                     server.targets(),
-                    new Results(server.store()),
+                    new Results(server.store(), new Outcomes(server.store(), _ -> Set.of())),
                     report,
                     new Accounting(report),
                     releases,

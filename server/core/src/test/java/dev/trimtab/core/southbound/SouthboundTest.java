@@ -10,6 +10,7 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,7 +157,7 @@ class SouthboundTest {
         applied(update("/item[name=ink]/price", "1"));
 
         assertThat(backend().root()).isEqualTo(intended());
-        assertThat(TargetResult.of(refused.index(), refused.revisions(), server.store()))
+        assertThat(new Outcomes(server.store(), _ -> Set.of()).of(refused.index(), refused.revisions()))
                 .extracting(TargetResult::status)
                 .containsExactly(TargetResult.Status.SUPERSEDED);
         await().until(() -> state("last-error").isEmpty());
@@ -189,8 +191,9 @@ class SouthboundTest {
 
         backend().connect(2);
 
-        await().until(() ->
-                !TargetResult.of(last.index(), last.revisions(), server.store()).isEmpty());
+        await().until(() -> !new Outcomes(server.store(), _ -> Set.of())
+                .of(last.index(), last.revisions())
+                .isEmpty());
         assertThat(result(overwritten).status()).isEqualTo(TargetResult.Status.SUPERSEDED);
         assertThat(result(overwritten).wasRefused()).isFalse();
         assertThat(result(kept).status()).isEqualTo(TargetResult.Status.APPLIED);
@@ -249,7 +252,9 @@ class SouthboundTest {
     }
 
     private TargetResult result(CommitResult of) {
-        return TargetResult.of(of.index(), of.revisions(), server.store()).getFirst();
+        return new Outcomes(server.store(), _ -> Set.of())
+                .of(of.index(), of.revisions())
+                .getFirst();
     }
 
     @Test
@@ -261,7 +266,8 @@ class SouthboundTest {
         List<TargetResult> second = answers(update("/item[name=pen]/price", "4"));
 
         assertThat(second).extracting(TargetResult::message).containsExactly("still too dear");
-        await().untilAsserted(() -> assertThat(TargetResult.of(first.index(), first.revisions(), server.store()))
+        await().untilAsserted(() -> assertThat(
+                        new Outcomes(server.store(), _ -> Set.of()).of(first.index(), first.revisions()))
                 .extracting(TargetResult::message)
                 .containsExactly("still too dear"));
     }

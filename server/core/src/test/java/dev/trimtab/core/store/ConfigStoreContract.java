@@ -72,7 +72,7 @@ public interface ConfigStoreContract {
     default void emptyStoreHasIndexZeroAndNothingToRead() {
         assertThat(store().lastIndex()).isZero();
         assertThat(store().read(1, 10)).isEmpty();
-        assertThat(store().applied(LEAF_1)).isEmpty();
+        assertThat(store().applied(BackendId.of(LEAF_1))).isEmpty();
         assertThat(store().results(1)).isEmpty();
     }
 
@@ -236,11 +236,11 @@ public interface ConfigStoreContract {
 
         store().record(List.of(refused));
         assertThat(store().results(1)).containsExactly(refused);
-        assertThat(store().applied(LEAF_1)).isEmpty();
+        assertThat(store().applied(BackendId.of(LEAF_1))).isEmpty();
 
         store().record(List.of(later, applied));
         assertThat(store().results(1)).containsExactly(applied);
-        assertThat(store().applied(LEAF_1))
+        assertThat(store().applied(BackendId.of(LEAF_1)))
                 .map(newest -> newest.skipping(Skipped.NONE))
                 .contains(later);
     }
@@ -263,17 +263,17 @@ public interface ConfigStoreContract {
         var one = new Revision(1);
         var two = new Revision(2);
         var three = new Revision(3);
-        assertThat(store().held()).isEmpty();
+        assertThat(store().heldOfTargets()).isEmpty();
 
-        store().hold(LEAF_1, Set.of(one, two, three));
-        assertThat(store().held()).containsExactly(Map.entry(LEAF_1, Set.of(one, two, three)));
+        store().hold(BackendId.of(LEAF_1), Set.of(one, two, three));
+        assertThat(store().heldOfTargets()).containsExactly(Map.entry(LEAF_1, Set.of(one, two, three)));
 
         store().record(List.of(new TargetResult(LEAF_1, 1, two, TargetResult.Status.APPLIED, NOON, "")));
         store().record(List.of(new TargetResult(LEAF_1, 1, three, TargetResult.Status.REFUSED, NOON, "")));
-        assertThat(store().held()).containsExactly(Map.entry(LEAF_1, Set.of(two, three)));
+        assertThat(store().heldOfTargets()).containsExactly(Map.entry(LEAF_1, Set.of(two, three)));
 
-        store().hold(LEAF_1, Set.of(two));
-        assertThat(store().held()).containsExactly(Map.entry(LEAF_1, Set.of(two)));
+        store().hold(BackendId.of(LEAF_1), Set.of(two));
+        assertThat(store().heldOfTargets()).containsExactly(Map.entry(LEAF_1, Set.of(two)));
     }
 
     @Test
@@ -361,7 +361,7 @@ public interface ConfigStoreContract {
     @Test
     default void watchWakesUpAfterCommitAndRecordUntilItIsClosed() {
         var calls = new AtomicInteger();
-        ConfigStore.Watch watch = store().watch(calls::incrementAndGet);
+        TransactionLog.Watch watch = store().watch(calls::incrementAndGet);
 
         store().commit(List.of(proposal(LEAF_1, 0, "a")));
         await().untilAsserted(() -> assertThat(calls).hasPositiveValue());

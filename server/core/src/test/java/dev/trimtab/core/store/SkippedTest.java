@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,12 @@ class SkippedTest {
 
         LongStream.rangeClosed(1, runs).forEach(run -> confirmAlone(2 * run));
 
-        assertThat(store.applied(LEAF).orElseThrow().skipped().all().asRanges()).hasSize(Skipped.RUNS_MAX);
+        assertThat(store.applied(BackendId.of(LEAF))
+                        .orElseThrow()
+                        .skipped()
+                        .all()
+                        .asRanges())
+                .hasSize(Skipped.RUNS_MAX);
         assertThat(LongStream.rangeClosed(1, runs))
                 .allMatch(run -> result(2 * run - 1).status() == Status.SUPERSEDED);
         assertThat(LongStream.rangeClosed(11, runs))
@@ -57,7 +63,7 @@ class SkippedTest {
         state.writeTo(new DataOutputStream(bytes));
         var again = StoreState.readFrom(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), _ -> {});
 
-        Skipped skipped = again.applied(LEAF).orElseThrow().skipped();
+        Skipped skipped = again.applied(BackendId.of(LEAF)).orElseThrow().skipped();
         assertThat(skipped.all()).hasToString("[[1..5), [6..9)]");
         assertThat(skipped.refused()).hasToString("[[1..3)]");
     }
@@ -72,7 +78,8 @@ class SkippedTest {
     }
 
     private TargetResult result(long revision) {
-        return TargetResult.of(revision, Map.of(LEAF, new Revision(revision)), store)
+        return new Outcomes(store, _ -> Set.of())
+                .of(revision, Map.of(LEAF, new Revision(revision)))
                 .getFirst();
     }
 }

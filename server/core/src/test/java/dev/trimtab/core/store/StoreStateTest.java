@@ -34,7 +34,9 @@ class StoreStateTest {
         assertThat(log).as("transactions are no part of the state").isEmpty();
         assertThat(again.newest(LEAF_1)).isEqualTo(2);
         assertThat(again.results(1)).isEqualTo(state.results(1)).isNotEmpty();
-        assertThat(again.applied(LEAF_1)).isEqualTo(state.applied(LEAF_1)).isNotEmpty();
+        assertThat(again.applied(BackendId.of(LEAF_1)))
+                .isEqualTo(state.applied(BackendId.of(LEAF_1)))
+                .isNotEmpty();
         assertThat(again.held()).isEqualTo(state.held()).isNotEmpty();
         assertThat(again.records(""))
                 .usingRecursiveFieldByFieldElementComparator()

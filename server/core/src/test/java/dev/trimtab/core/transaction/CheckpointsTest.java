@@ -12,6 +12,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Targets;
@@ -152,7 +153,7 @@ class CheckpointsTest {
     void longLogIsNotReplayedBecauseAnOldConfigurationIsMissing() throws IOException {
         price(10 * EVERY);
         service.close();
-        store.hold(SHOP, Set.of(new Revision(1)));
+        store.hold(BackendId.of(SHOP), Set.of(new Revision(1)));
 
         restart();
 

@@ -49,7 +49,7 @@ class HistoryTest {
     private static final TargetId OTHER = new TargetId("other");
 
     private final TestServer server = new TestServer(TestModels.all(), Plugins.NONE, HistoryTest::decide);
-    private final History history = new History(server.store(), server.models(), HistoryTest::decide);
+    private final History history = new History(server.store(), server.targets(), server.models(), HistoryTest::decide);
 
     private static PolicyDecision decide(Principal principal, Action action, TargetId target) {
         if (principal.equals(ADMIN) || action != Action.READ) {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
@@ -94,17 +95,17 @@ final class LateStore implements ConfigStore {
     }
 
     @Override
-    public Optional<TargetResult> applied(TargetId target) {
-        return store.applied(target);
+    public Optional<TargetResult> applied(BackendId backend) {
+        return store.applied(backend);
     }
 
     @Override
-    public void hold(TargetId target, Set<Revision> revisions) {
-        store.hold(target, revisions);
+    public void hold(BackendId backend, Set<Revision> revisions) {
+        store.hold(backend, revisions);
     }
 
     @Override
-    public Map<TargetId, Set<Revision>> held() {
+    public Map<BackendId, Set<Revision>> held() {
         return store.held();
     }
 

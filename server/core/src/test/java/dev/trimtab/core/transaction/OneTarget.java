@@ -89,7 +89,8 @@ final class OneTarget implements AutoCloseable {
 
     /** What a transaction changed of the target. */
     List<Edit> edits(long index) {
-        var history = new History(server.store(), server.models(), (_, _, _) -> PolicyDecision.EVERYTHING);
+        var history =
+                new History(server.store(), server.targets(), server.models(), (_, _, _) -> PolicyDecision.EVERYTHING);
         return Objects.requireNonNull(history.require(TestServer.ADMIN, index)
                         .transaction()
                         .targets()

@@ -343,7 +343,7 @@ class TransactionServiceTest {
         server.commit(update("/item[name=pen]/price", "1"));
         CommitResult result = server.commit(update("/item[name=pen]/price", "2"));
 
-        var history = new History(server.store(), server.models(), TransactionServiceTest::decide);
+        var history = new History(server.store(), server.targets(), server.models(), TransactionServiceTest::decide);
         Transaction transaction = history.require(ADMIN, result.index()).transaction();
 
         assertThat(transaction.principal()).isEqualTo("admin");

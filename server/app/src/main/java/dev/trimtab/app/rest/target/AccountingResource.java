@@ -11,6 +11,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.southbound.Backends;
 import dev.trimtab.core.southbound.backend.Remark;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
@@ -26,7 +27,7 @@ import java.util.Set;
 /** What of a target's configuration is not sent as it is written: {@code /api/v1/targets/{target}/accounting}. */
 public final class AccountingResource {
     private final ReadService reads;
-    private final RestServices.Backends backends;
+    private final Backends backends;
 
     public AccountingResource(RestServices services) {
         this.reads = services.reads();

@@ -11,50 +11,32 @@ import dev.trimtab.app.rest.http.RestSettings;
 import dev.trimtab.app.rest.http.WriteOptions;
 import dev.trimtab.app.rest.node.ModelRequest;
 import dev.trimtab.app.rest.transaction.Changes;
-import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.southbound.drift.DeviceConfiguration;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.model.Path;
+import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import io.javalin.http.Context;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
-/**
- * A device that exists already, as the configuration of its target: {@code /api/v1/targets/{target}/import}. Only for those who may change
- * all of the target: what the device has was never judged by the rules of a reader.
- */
+/** What a backend has already, as the configuration of its target: {@code /api/v1/targets/{target}/import}. */
 public final class ImportResource {
-    private final ReadService reads;
-    private final RestServices.Backends backends;
+    private static final String BACKEND = "backend";
+
+    private final BackendService backends;
     private final Changes changes;
     private final RestSettings settings;
 
     public ImportResource(RestServices services, Changes changes, RestSettings settings) {
-        this.reads = services.reads();
-        this.backends = services.backends();
+        this.backends = services.backendService();
         this.changes = changes;
         this.settings = settings;
     }
 
-    /** What an import would take, and what it would leave; for those who may also read all of the target. Secrets are masked as everywhere. */
     public void preview(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        TargetId target = target(ctx, principal);
-        VisibleTarget present = reads.read(principal, Action.READ, target);
-        if (!present.visibility().seesAllOf(Path.ROOT)) {
-            throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
-        }
-        DeviceConfiguration found = backends.read(target);
+        Query query = Query.of(ctx, Set.of(BACKEND));
+        BackendService.ImportPreview found = backends.previewImport(principal, target(ctx), backend(query));
         ObjectNode body = Json.object();
-        body.putRawValue("configuration", new RawValue(found.seen(present.model(), present.visibility())));
+        body.putRawValue("configuration", new RawValue(found.json()));
         ArrayNode foreign = body.putArray("foreign");
         found.foreign()
                 .forEach(one -> foreign.addObject()
@@ -65,23 +47,16 @@ public final class ImportResource {
     }
 
     public void commit(Context ctx, Principal principal) {
-        WriteOptions options = WriteOptions.of(ctx, settings);
-        TargetId target = target(ctx, principal);
-        var value = new Value.Json(backends.read(target).json().getBytes(StandardCharsets.UTF_8), true);
-        if (options.comment().isEmpty()) {
-            options = options.commented("imported from the backend");
-        }
-        List<Operation> all = List.of(new Operation.Replace(target, Path.ROOT, value));
-        changes.answerWithTransaction(
-                ctx, changes.commit(new Changes.Request(principal, all, Map.of(), options)), options);
+        Query query = Query.of(ctx, WriteOptions.parametersAnd(BACKEND));
+        WriteOptions options = WriteOptions.of(ctx, query, settings);
+        changes.takeOver(ctx, principal, backends.importing(principal, target(ctx), backend(query)), options);
     }
 
-    private TargetId target(Context ctx, Principal principal) {
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        reads.read(principal, Action.READ, target);
-        if (!reads.mayChangeAll(principal, target)) {
-            throw new Failure.Denied(principal.subject() + " may not change all of target " + target).asException();
-        }
-        return target;
+    private static String backend(Query query) {
+        return Objects.requireNonNullElse(query.text(BACKEND), "");
+    }
+
+    private static TargetId target(Context ctx) {
+        return ModelRequest.target(ctx.pathParam("target"));
     }
 }

@@ -13,8 +13,8 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.core.store.TargetResult;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
@@ -61,13 +61,16 @@ public final class Changes {
      */
     CommitResult undoneIfRefused(Principal principal, CommitResult result, WriteOptions options) {
         if (options.undoIfRefused() && result.index() > 0) {
-            for (TargetResult answer : await(result, options.patience().orElseThrow())) {
-                if (answer.wasRefused()) {
-                    throw services.transactions().undo(principal, answer).asException();
-                }
-            }
+            services.backendService().await(result, options.patience().orElseThrow(), principal);
         }
         return result;
+    }
+
+    /** Commits what a backend has as the caller's own change, and answers. */
+    public void takeOver(Context ctx, Principal principal, BackendService.Takeover change, WriteOptions given) {
+        WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
+        answerWithTransaction(
+                ctx, commit(new Request(principal, change.operations(), change.expected(), options)), options);
     }
 
     /** Whether the request's idempotency key has led to a transaction already. */
@@ -109,13 +112,12 @@ public final class Changes {
      * @param status what a change that came through is answered with
      */
     public void answer(Context ctx, CommitResult result, WriteOptions options, int status) {
-        Optional<List<TargetResult>> results =
-                options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait));
-        ArrayNode targets = targets(result, options, results);
         if (result.index() > 0) {
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
         }
-        results.ifPresent(all -> failIfRefused(result.index(), all, targets));
+        Optional<List<TargetResult>> results =
+                options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait, options));
+        ArrayNode targets = targets(result, options, results);
         List<String> statuses = targets.findValuesAsText("status");
         boolean pending = statuses.contains("pending") || statuses.contains("unreachable");
         if (pending) {
@@ -124,18 +126,14 @@ public final class Changes {
         ctx.status(pending ? 202 : status).contentType(Media.JSON.type()).result(Json.bytes(body(result, targets)));
     }
 
-    private List<TargetResult> await(Context ctx, CommitResult result, Duration wait) {
+    private List<TargetResult> await(Context ctx, CommitResult result, Duration wait, WriteOptions options) {
         ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
-        return await(result, wait);
-    }
-
-    private List<TargetResult> await(CommitResult result, Duration wait) {
-        try {
-            return services.backends().await(result.index(), result.revisions(), wait);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return List.of(); // the server stops: the change is committed, its backends are heard of later
-        }
+        BackendService.Awaited awaited = services.backendService().await(result, wait, null);
+        awaited.refusal().ifPresent(refused -> {
+            ArrayNode targets = targets(result, options, Optional.of(awaited.results()));
+            throw new ProblemException(Problems.of(refused).with("targets", targets));
+        });
+        return awaited.results();
     }
 
     private ArrayNode targets(CommitResult result, WriteOptions options, Optional<List<TargetResult>> results) {
@@ -143,21 +141,12 @@ public final class Changes {
         new TreeMap<>(result.targets()).forEach((target, change) -> {
             ObjectNode entry = targets.addObject().put("target", target.value());
             entry.put("revision", change.revision().value());
-            results.ifPresent(all -> json.status(target, all, entry));
+            results.ifPresent(all -> json.status(result.index(), target, change.revision(), all, entry));
             if (options.dryRun()) {
                 TransactionJson.change(change, entry);
             }
         });
         return targets;
-    }
-
-    private static void failIfRefused(long index, List<TargetResult> results, ArrayNode targets) {
-        for (TargetResult result : results) {
-            if (result.wasRefused()) {
-                Failure refused = new Failure.Refused(result.target(), index, result.message(), 0);
-                throw new ProblemException(Problems.of(refused).with("targets", targets));
-            }
-        }
     }
 
     private static ObjectNode body(CommitResult result, ArrayNode targets) {

@@ -4,14 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.trimtab.app.rest.http.Json;
-import dev.trimtab.app.rest.http.RestServices;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.southbound.Backends;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.MigrationNote;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Locale;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Transactions, and what became of them, as JSON. */
 public final class TransactionJson {
-    private final RestServices.Backends backends;
+    private final Backends backends;
 
-    public TransactionJson(RestServices.Backends backends) {
+    public TransactionJson(Backends backends) {
         this.backends = backends;
     }
 
@@ -40,7 +41,7 @@ public final class TransactionJson {
             part.put("model", change.model().name())
                     .put("version", change.model().version());
             part.put("revision", change.revision().value());
-            status(target, entry.results(), part);
+            status(transaction.index(), target, change.revision(), entry.results(), part);
             if (withEdits) {
                 change(change, part);
             }
@@ -57,8 +58,8 @@ public final class TransactionJson {
                 .put("comment", transaction.comment());
     }
 
-    /** Notes what the target's backend answered; nothing for a target that has none. */
-    void status(TargetId target, List<TargetResult> results, ObjectNode json) {
+    /** Notes what the target's backends answered; nothing for a target that has none. */
+    void status(long index, TargetId target, Revision revision, List<TargetResult> results, ObjectNode json) {
         Optional<TargetResult> result = results.stream()
                 .filter(candidate -> candidate.target().equals(target))
                 .findFirst();
@@ -67,8 +68,18 @@ public final class TransactionJson {
             if (!result.get().message().isEmpty()) {
                 json.put("reason", result.get().message());
             }
-        } else if (backends.has(target)) {
+        } else if (backends.drives(target)) {
             json.put("status", backends.reaches(target) ? "pending" : "unreachable");
+        }
+        for (Backends.Standing standing : backends.standings(index, target, revision)) {
+            json.withArrayProperty("backends")
+                    .addObject()
+                    .put("name", standing.backend())
+                    .put(
+                            "status",
+                            standing.status()
+                                    .map(status -> status.name().toLowerCase(Locale.ROOT))
+                                    .orElse(standing.isConnected() ? "pending" : "unreachable"));
         }
     }
 

@@ -4,12 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The stored note that an adapter has a target. It outlasts the target until the adapter has released it.
@@ -20,6 +25,32 @@ import java.time.Duration;
 public record AdapterRecord(TargetId target, ConnectionSettings connection, long removalTerm) {
     static final String PREFIX = "adapter/";
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** How an adapter inside the server is stored. */
+    record Embedded(
+            String name,
+            String model,
+            String version,
+            Map<String, String> options,
+            List<String> hosts,
+            List<String> repositories,
+            List<String> credentials) {
+        Embedded(ConnectionSettings.Embedded adapter) {
+            this(
+                    adapter.name(),
+                    adapter.model().name(),
+                    adapter.model().version(),
+                    new TreeMap<>(adapter.options()),
+                    adapter.access().hosts(),
+                    adapter.access().repositories(),
+                    adapter.access().credentials());
+        }
+
+        ConnectionSettings.Embedded settings() {
+            return new ConnectionSettings.Embedded(
+                    name, new ModelId(model, version), options, new AdapterAccess(hosts, repositories, credentials));
+        }
+    }
 
     static String prefix(TargetId target) {
         return PREFIX + target + "/";
@@ -50,6 +81,10 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 .put("removal-term", removalTerm)
                 .put("delete", isRemoved() && connection.deletesOnRemoval());
         connection.addresses().forEach(json.putArray("addresses")::add);
+        ConnectionSettings.Embedded adapter = connection.adapter();
+        if (adapter != null) {
+            json.set("adapter", JSON.valueToTree(new Embedded(adapter)));
+        }
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -72,7 +107,15 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
-                json.path("delete").asBoolean());
+                json.path("delete").asBoolean(),
+                null);
+        if (json.has("adapter")) {
+            connection = ConnectionSettings.of(
+                    JSON.convertValue(json.get("adapter"), Embedded.class).settings(),
+                    connection.requestTimeout(),
+                    connection.drift(),
+                    connection.deletesOnRemoval());
+        }
         return new AdapterRecord(
                 new TargetId(json.path("target").asText()),
                 connection,

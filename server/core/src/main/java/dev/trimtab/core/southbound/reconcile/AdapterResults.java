@@ -4,10 +4,10 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Remark;
 import dev.trimtab.core.southbound.state.Accounting;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * although another system refuses an older one. Belongs to one reconciler. Source: ADR 44.
  */
 final class AdapterResults {
-    private final TargetId target;
+    private final BackendId backend;
     private final Accounting accounting;
     private final Results results;
     private final InstantSource clock;
@@ -34,7 +34,7 @@ final class AdapterResults {
     private @Nullable Revision refused;
 
     AdapterResults(Reconciler.Context context) {
-        this.target = context.settings().target();
+        this.backend = context.id();
         this.accounting = context.accounting();
         this.results = context.results();
         this.clock = context.clock();
@@ -88,7 +88,7 @@ final class AdapterResults {
     /** Whether a transaction is known to have arrived, whatever is refused of others. */
     boolean hasArrived(long transaction) {
         return arrived.contains(transaction)
-                || results.noted(transaction, target)
+                || results.noted(transaction, backend)
                         .filter(TargetResult::isIsolated)
                         .isPresent();
     }
@@ -103,7 +103,7 @@ final class AdapterResults {
                 .findFirst()
                 .map(step -> words(Stream.concat(touched(step), added.stream())))
                 .or(() -> results.noted(
-                                sent.transaction(), target) // it is sent again, and its paths are not known any more
+                                sent.transaction(), backend) // it is sent again, and its paths are not known any more
                         .filter(result -> result.status() == TargetResult.Status.APPLIED)
                         .map(TargetResult::message))
                 .orElseGet(() -> words(remarks()));
@@ -129,7 +129,7 @@ final class AdapterResults {
         }
         arrived.add(transaction);
         results.add(List.of(new TargetResult(
-                        target, transaction, revision, TargetResult.Status.APPLIED, clock.instant(), exceptions)
+                        backend, transaction, revision, TargetResult.Status.APPLIED, clock.instant(), exceptions)
                 .isolated()));
     }
 }

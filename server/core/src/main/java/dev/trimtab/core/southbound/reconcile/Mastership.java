@@ -1,6 +1,6 @@
 package dev.trimtab.core.southbound.reconcile;
 
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.LeaseStore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Mastership {
     private static final String LEASE = "southbound";
 
-    private final ConfigStore store;
+    private final LeaseStore store;
     private final String holder;
     private final AtomicLong asked = new AtomicLong();
     /** How many had asked when {@link #term} was acquired. */
@@ -20,7 +20,7 @@ public final class Mastership {
 
     private long term;
 
-    public Mastership(ConfigStore store, String holder) {
+    public Mastership(LeaseStore store, String holder) {
         this.store = store;
         this.holder = holder;
     }

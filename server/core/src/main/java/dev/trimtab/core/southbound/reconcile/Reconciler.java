@@ -11,6 +11,7 @@ import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.reconcile.ChangePlanner.Plan;
 import dev.trimtab.core.southbound.state.Accounting;
 import dev.trimtab.core.southbound.state.StateReport;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -22,7 +23,6 @@ import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives one target's backend to the intended configuration.
+ * Drives one backend to the intended configuration.
  *
  * <p>Signals say that something changed, never what: each round reads intended and applied, sends the difference, and may run
  * twice. In a new session with the backend nothing is taken for granted: it gets the whole configuration as one atomic change, or,
@@ -49,7 +49,7 @@ public final class Reconciler implements Runnable {
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
     private static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
-    private final TargetId target;
+    private final BackendId id;
     private final ModelId model;
     private final Targets targets;
     private final boolean exclusive;
@@ -93,7 +93,7 @@ public final class Reconciler implements Runnable {
      */
     public Reconciler(
             Context context, Backend backend, Backlog backlog, long term, Runnable onApplied, Runnable compare) {
-        this.target = context.settings().target();
+        this.id = context.id();
         this.model = context.settings().model();
         this.targets = context.targets();
         this.results = context.results();
@@ -115,6 +115,7 @@ public final class Reconciler implements Runnable {
 
     /** What every reconciler of a server shares, and what it knows of its target. */
     public record Context(
+            BackendId id,
             TargetSettings settings,
             ConnectionSettings connection,
             SentRevisions held,
@@ -135,13 +136,13 @@ public final class Reconciler implements Runnable {
                 wait = round();
             }
         } catch (InterruptedException e) {
-            log.atDebug().addKeyValue("target", target).log("reconciler is told to stop");
+            log.atDebug().addKeyValue("target", id).log("reconciler is told to stop");
         }
     }
 
     /** One look and, where it is needed, one change; answers the milliseconds to wait for a signal, 0 for without end. */
     private long round() throws InterruptedException {
-        Optional<TargetView> view = targets.find(target);
+        Optional<TargetView> view = targets.find(id.target());
         if (view.isEmpty() || !view.get().model().id().equals(model)) {
             return 0; // the settings are about to change, or the trees are: another reconciler comes, or another signal
         }
@@ -284,7 +285,7 @@ public final class Reconciler implements Runnable {
         if (isNews) {
             noteApplied(intended, steps, plan.leftBehind());
             log.atInfo()
-                    .addKeyValue("target", target)
+                    .addKeyValue("target", id)
                     .addKeyValue("transaction", intended.transaction())
                     .addKeyValue("revision", intended.revision().value())
                     .log("applied by the backend");
@@ -332,7 +333,7 @@ public final class Reconciler implements Runnable {
             compare.run(); // a device that has lost its configuration may refuse a difference for that reason
         }
         log.atWarn()
-                .addKeyValue("target", target)
+                .addKeyValue("target", id)
                 .addKeyValue("transaction", intended.transaction())
                 .addKeyValue("reason", reason(refusal))
                 .log("refused by the backend");
@@ -345,7 +346,7 @@ public final class Reconciler implements Runnable {
         adapterResults.lostTrack();
         report.unreachable(reason(reason));
         log.atWarn()
-                .addKeyValue("target", target)
+                .addKeyValue("target", id)
                 .addKeyValue("reason", reason(reason))
                 .log("backend did not answer");
         Duration now = pause;
@@ -365,8 +366,7 @@ public final class Reconciler implements Runnable {
                         + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
         Revision revision = sent.revision();
         Skipped skipped = Skipped.before(revision, backlog.carriedBy(revision));
-        note(new TargetResult(
-                        target, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), remark)
+        note(new TargetResult(id, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), remark)
                 .skipping(skipped));
     }
 
@@ -374,7 +374,7 @@ public final class Reconciler implements Runnable {
             throws InterruptedException {
         if (!adapterResults.hasArrived(transaction)) {
             note(new TargetResult(
-                    target, transaction, revision, TargetResult.Status.REFUSED, clock.instant(), reason(refusal)));
+                    id, transaction, revision, TargetResult.Status.REFUSED, clock.instant(), reason(refusal)));
         }
     }
 

@@ -8,10 +8,8 @@ import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Pauses;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Targets;
@@ -20,6 +18,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,13 +40,13 @@ public final class Releases implements AutoCloseable {
     private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
-    private final ConfigStore store;
+    private final RecordStore store;
     private final Targets targets;
     private final Connector connector;
     private final Mastership mastership;
     private final Consumer<ConnectionSettings> onReleased;
-    /** Removals that the store does not have yet, each with the target's last connection if that is known. */
-    private final Map<TargetId, Optional<ConnectionSettings>> unrecorded = new ConcurrentHashMap<>();
+    /** Removals that the store does not have yet, each with the target's last connections. */
+    private final Map<TargetId, List<ConnectionSettings>> unrecorded = new ConcurrentHashMap<>();
 
     private final Set<Supervised> workers = ConcurrentHashMap.newKeySet();
     private volatile Supervisor supervisor = new Supervisor();
@@ -56,7 +54,7 @@ public final class Releases implements AutoCloseable {
 
     /** @param onReleased told of an adapter that has released a target, whose objects another target may be waiting for */
     public Releases(
-            ConfigStore store,
+            RecordStore store,
             Targets targets,
             Connector connector,
             Mastership mastership,
@@ -76,7 +74,7 @@ public final class Releases implements AutoCloseable {
             if (adapter.isRemoved()) {
                 work(adapter.target(), () -> release(adapter));
             } else if (targets.settings(adapter.target()).isEmpty()) {
-                removed(adapter.target(), null);
+                removed(adapter.target(), List.of());
             }
         }
     }
@@ -84,10 +82,10 @@ public final class Releases implements AutoCloseable {
     /**
      * A target was removed. Returns at once.
      *
-     * @param last its connection; null if it had none, or that is not known
+     * @param last its connections, as far as they are known
      */
-    public void removed(TargetId target, @Nullable ConnectionSettings last) {
-        if (unrecorded.putIfAbsent(target, Optional.ofNullable(last)) == null) {
+    public void removed(TargetId target, Collection<ConnectionSettings> last) {
+        if (unrecorded.putIfAbsent(target, List.copyOf(last)) == null) {
             work(target, () -> {
                 for (Duration pause = PAUSE_FIRST; !tryRecordRemoval(target); pause = Pauses.after(pause, PAUSE_MAX)) {
                     Thread.sleep(pause);
@@ -115,7 +113,7 @@ public final class Releases implements AutoCloseable {
             return;
         }
         synchronized (this) {
-            Optional<ConnectionSettings> last = unrecorded.get(target);
+            List<ConnectionSettings> last = unrecorded.get(target);
             if (last != null) {
                 store.records(AdapterRecord.prefix(target)).forEach(stored -> recordRemoval(stored, last));
                 unrecorded.remove(target);
@@ -123,11 +121,12 @@ public final class Releases implements AutoCloseable {
         }
     }
 
-    private void recordRemoval(StoredRecord stored, Optional<ConnectionSettings> last) {
+    private void recordRemoval(StoredRecord stored, List<ConnectionSettings> last) {
         AdapterRecord before = AdapterRecord.of(stored);
         if (!before.isRemoved()) {
-            ConnectionSettings connection = last.filter(
-                            one -> AdapterRecord.address(one).equals(AdapterRecord.address(before.connection())))
+            ConnectionSettings connection = last.stream()
+                    .filter(one -> AdapterRecord.address(one).equals(AdapterRecord.address(before.connection())))
+                    .findFirst()
                     .orElse(before.connection());
             var removed = new AdapterRecord(before.target(), connection, mastership.next());
             change(RecordChange.replace(stored, removed.bytes()));
@@ -153,9 +152,29 @@ public final class Releases implements AutoCloseable {
                 && !Arrays.equals(stored.get().value(), wanted.bytes())) {
             change(RecordChange.replace(stored.get(), wanted.bytes()));
         }
-        if (targets.settings(target).isEmpty()) { // it was removed meanwhile
-            removed(target, null);
+        if (connection.adapter() != null) {
+            forgetMoved(target);
         }
+        if (targets.settings(target).isEmpty()) { // it was removed meanwhile
+            removed(target, List.of());
+        }
+    }
+
+    /** The process of an adapter that has moved into the server is gone, and is not told when the target is removed. */
+    private void forgetMoved(TargetId target) {
+        targets.settings(target).ifPresent(settings -> {
+            List<String> present = settings.backends().values().stream()
+                    .map(AdapterRecord::address)
+                    .toList();
+            for (StoredRecord stored : store.records(AdapterRecord.prefix(target))) {
+                AdapterRecord noted = AdapterRecord.of(stored);
+                if (!noted.isRemoved()
+                        && noted.connection().adapter() == null
+                        && !present.contains(AdapterRecord.address(noted.connection()))) {
+                    change(RecordChange.remove(stored));
+                }
+            }
+        });
     }
 
     /** Whether there was an adapter at this address for a target of this name. */
@@ -208,8 +227,7 @@ public final class Releases implements AutoCloseable {
     }
 
     private void change(RecordChange change) {
-        if (store.commit(List.of(Proposal.ofRecords(List.of(change)))).getFirst()
-                        instanceof CommitOutcome.RecordConflict
+        if (!store.change(List.of(change))
                 && change.value().isPresent()) { // whoever was first has removed it just as well
             throw new Failure.Unavailable("the record " + change.key(), PAUSE_FIRST).asException();
         }

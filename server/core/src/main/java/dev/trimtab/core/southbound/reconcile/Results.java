@@ -2,7 +2,9 @@ package dev.trimtab.core.southbound.reconcile;
 
 import com.google.common.collect.Lists;
 import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.store.Outcomes;
+import dev.trimtab.core.store.ResultStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
@@ -28,7 +30,8 @@ public final class Results implements Controller {
     private static final Logger log = LoggerFactory.getLogger(Results.class);
     private static final int BATCH_MAX = 1000;
 
-    private final ConfigStore store;
+    private final ResultStore store;
+    private final Outcomes outcomes;
     private final BlockingQueue<TargetResult> queue = new LinkedBlockingQueue<>(100_000);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition recorded = lock.newCondition();
@@ -37,7 +40,8 @@ public final class Results implements Controller {
 
     private volatile boolean closed;
 
-    public Results(ConfigStore store) {
+    public Results(ResultStore store, Outcomes outcomes) {
+        this.outcomes = outcomes;
         this.store = store;
     }
 
@@ -76,7 +80,7 @@ public final class Results implements Controller {
         lock.lockInterruptibly();
         try {
             while (true) {
-                List<TargetResult> results = TargetResult.of(index, revisions, store);
+                List<TargetResult> results = outcomes.of(index, revisions);
                 if (results.size() == revisions.size() || nanos <= 0 || closed) {
                     return results;
                 }
@@ -87,10 +91,10 @@ public final class Results implements Controller {
         }
     }
 
-    /** What has been recorded of one transaction at one target. */
-    Optional<TargetResult> noted(long index, TargetId target) {
+    /** What has been recorded of one transaction at one backend. */
+    Optional<TargetResult> noted(long index, BackendId backend) {
         return store.results(index).stream()
-                .filter(result -> result.target().equals(target))
+                .filter(result -> result.backend().equals(backend))
                 .findFirst();
     }
 

@@ -1,10 +1,10 @@
 package dev.trimtab.core.southbound.reconcile;
 
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.store.ResultStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -27,8 +27,8 @@ public final class SentRevisions {
     /** Kept for an adapter that is this server's alone. */
     static final int OF_ADAPTER_MAX = 32;
 
-    private final TargetId target;
-    private final ConfigStore store;
+    private final BackendId backend;
+    private final ResultStore store;
     private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
     /** What {@link #sending} noted last and nothing answered yet; null if it was noted before. */
     private @Nullable Revision fresh;
@@ -38,9 +38,9 @@ public final class SentRevisions {
 
     private boolean ended;
 
-    public SentRevisions(TargetId target, ConfigStore store, Collection<TargetSnapshot> snapshots) {
-        this.confirmed = store.applied(target).map(TargetResult::revision).orElse(null);
-        this.target = target;
+    public SentRevisions(BackendId backend, ResultStore store, Collection<TargetSnapshot> snapshots) {
+        this.confirmed = store.applied(backend).map(TargetResult::revision).orElse(null);
+        this.backend = backend;
         this.store = store;
         snapshots.forEach(snapshot -> this.snapshots.put(snapshot.revision(), snapshot));
     }
@@ -69,7 +69,7 @@ public final class SentRevisions {
         if (!ended && !snapshots.containsKey(next.revision())) {
             Set<Revision> revisions = new TreeSet<>(snapshots.keySet());
             revisions.add(next.revision());
-            store.hold(target, revisions);
+            store.hold(backend, revisions);
             snapshots.put(next.revision(), next);
             fresh = next.revision();
         }
@@ -115,14 +115,14 @@ public final class SentRevisions {
         if (!ended && fresh != null) {
             snapshots.remove(fresh);
             fresh = null;
-            store.hold(target, snapshots.keySet());
+            store.hold(backend, snapshots.keySet());
         }
     }
 
     /** Ends the use by one reconciler and gives the next one what is held. */
     public synchronized SentRevisions handOver() {
         ended = true;
-        var next = new SentRevisions(target, store, snapshots.values());
+        var next = new SentRevisions(backend, store, snapshots.values());
         next.confirmed = confirmed;
         return next;
     }

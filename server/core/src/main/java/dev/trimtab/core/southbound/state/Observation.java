@@ -5,12 +5,12 @@ import dev.trimtab.core.southbound.backend.Backend.Module;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Pauses;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModuleInfo;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class Observation {
     private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
 
-    private final TargetId target;
+    private final BackendId id;
     private final LoadedModel model;
     private final Targets targets;
     private final StateReport report;
@@ -40,13 +40,13 @@ public final class Observation {
     private long session;
 
     public Observation(
-            TargetId target,
+            BackendId id,
             LoadedModel model,
             Targets targets,
             StateReport report,
             InstantSource clock,
             InitialSync initialSync) {
-        this.target = target;
+        this.id = id;
         this.model = model;
         this.targets = targets;
         this.report = report;
@@ -58,8 +58,8 @@ public final class Observation {
     public synchronized void look(Backend backend) {
         long now = backend.session();
         if (now != session && now != 0) {
-            Thread.ofVirtual().name("trimtab-observe-" + target).start(() -> observe(backend, now));
-            Thread.ofVirtual().name("trimtab-subscribe-" + target).start(() -> followState(backend, now));
+            Thread.ofVirtual().name("trimtab-observe-" + id).start(() -> observe(backend, now));
+            Thread.ofVirtual().name("trimtab-subscribe-" + id).start(() -> followState(backend, now));
         }
         session = now;
     }
@@ -68,8 +68,7 @@ public final class Observation {
         try {
             if (hasState(model.root())) {
                 initialSync.awaitEnd();
-                new ReportSubscription(backend, now, Path.ROOT, () -> new Reported(target, model, targets, clock))
-                        .begin();
+                new ReportSubscription(backend, now, Path.ROOT, () -> new Reported(id, model, targets, clock)).begin();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -102,7 +101,7 @@ public final class Observation {
             }
             return true;
         } catch (BackendUnavailableException e) {
-            log.atDebug().addKeyValue("target", target).setCause(e).log("the backend did not name its modules");
+            log.atDebug().addKeyValue("target", id).setCause(e).log("the backend did not name its modules");
             return false;
         }
     }

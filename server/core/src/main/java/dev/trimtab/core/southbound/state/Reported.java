@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound.state;
 
 import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.ReportListener;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
@@ -19,7 +20,6 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,7 +45,7 @@ final class Reported implements ReportListener {
     private static final long PACE_MILLIS = 50;
     private static final JsonWriter.Options STATE = new JsonWriter.Options(true, false, Content.STATE, 0);
 
-    private final TargetId target;
+    private final BackendId backend;
     private final LoadedModel model;
     private final Targets targets;
     private final InstantSource clock;
@@ -56,8 +56,8 @@ final class Reported implements ReportListener {
     private int leaves;
     private boolean ended;
 
-    Reported(TargetId target, LoadedModel model, Targets targets, InstantSource clock) {
-        this.target = target;
+    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock) {
+        this.backend = backend;
         this.model = model;
         this.targets = targets;
         this.clock = clock;
@@ -87,7 +87,7 @@ final class Reported implements ReportListener {
             }
         } catch (FailureException e) {
             log.atDebug()
-                    .addKeyValue("target", target)
+                    .addKeyValue("target", backend)
                     .addKeyValue("path", path)
                     .log("not in the model");
         }
@@ -112,7 +112,7 @@ final class Reported implements ReportListener {
             }
         } catch (FailureException e) {
             log.atDebug()
-                    .addKeyValue("target", target)
+                    .addKeyValue("target", backend)
                     .addKeyValue("path", reading.path())
                     .log("not in the model");
         }
@@ -140,9 +140,9 @@ final class Reported implements ReportListener {
             DataTreeModification modification = draft.finish();
             tree.validate(modification);
             tree.commit(tree.prepare(modification));
-            targets.show(target, model, tree.takeSnapshot(), clock.instant());
+            targets.show(backend.target(), backend.name(), model, tree.takeSnapshot(), clock.instant());
         } catch (DataValidationFailedException e) {
-            log.atWarn().addKeyValue("target", target).setCause(e).log("reported state does not fit together");
+            log.atWarn().addKeyValue("target", backend).setCause(e).log("reported state does not fit together");
             tree = model.newOperationalTree();
             leaves = 0;
         }
@@ -154,7 +154,7 @@ final class Reported implements ReportListener {
     public synchronized void ended(boolean refused) {
         if (!ended) {
             ended = true;
-            targets.show(target, model, null, clock.instant());
+            targets.show(backend.target(), backend.name(), model, null, clock.instant());
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -19,7 +18,7 @@ import java.util.SequencedSet;
 import java.util.TreeMap;
 
 /**
- * Shows how one target's backend stands, under {@code /system/targets/target/state} of the target {@code system}. Thread-safe: what is
+ * Shows how one backend stands, as a part of its {@link TargetState}. Thread-safe: what is
  * found out last is shown last.
  */
 public final class StateReport {
@@ -27,9 +26,9 @@ public final class StateReport {
     private static final int DIFFERENCES_MAX = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final StateReports reports;
+    private final TargetState target;
+    private final String backend;
     private final InstantSource clock;
-    private final Path entry;
     private final Path state;
     private boolean ended;
     private volatile boolean connected;
@@ -48,25 +47,15 @@ public final class StateReport {
 
     private final SequencedSet<Path> leftBehind = new LinkedHashSet<>();
 
-    public StateReport(TargetId target, StateReports reports, InstantSource clock) {
-        this.reports = reports;
+    public StateReport(TargetState target, String backend, InstantSource clock) {
+        this.target = target;
+        this.backend = backend;
         this.clock = clock;
-        this.entry = Path.parse("/system/targets").child(new PathElement("target", Map.of("name", target.value())));
-        this.state = entry.child("state");
+        this.state = target.of(backend);
     }
 
     public synchronized void term(long term) {
         put(leaf("term", Long.toString(term)), leaf("connection", "connecting"), sync("pending"));
-    }
-
-    /** The target has no backend: nothing else is known of it. */
-    public void unconnected() {
-        report(List.of(new Edit.Delete(state, "{}"), leaf("connection", "none"), leaf("sync", "none")));
-    }
-
-    /** The target is gone. */
-    public void removed() {
-        report(List.of(new Edit.Delete(entry, "{}")));
     }
 
     /** Takes back what was found out with settings that count no more. The next report knows nothing of it, and would leave it there. */
@@ -302,7 +291,7 @@ public final class StateReport {
 
     private synchronized void report(List<Edit> edits) {
         if (!ended) {
-            reports.add(edits);
+            target.report(backend, edits);
         }
     }
 

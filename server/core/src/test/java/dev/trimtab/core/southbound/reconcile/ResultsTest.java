@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -24,7 +26,7 @@ class ResultsTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
     private final ConfigStore store = ConfigStore.inMemory();
-    private final Results results = new Results(store);
+    private final Results results = new Results(store, new Outcomes(store, _ -> Set.of()));
     private Runnable stop = () -> {};
 
     private void start() {

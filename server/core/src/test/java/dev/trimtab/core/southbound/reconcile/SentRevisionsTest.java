@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestModels;
@@ -19,16 +20,16 @@ class SentRevisionsTest {
     private static final ServedModel MODEL = TestModels.all().require(new ModelId("shop", "1.0.0"));
 
     private final ConfigStore store = ConfigStore.inMemory();
-    private final SentRevisions held = new SentRevisions(SHOP, store, List.of(snapshot(1)));
+    private final SentRevisions held = new SentRevisions(BackendId.of(SHOP), store, List.of(snapshot(1)));
 
     @Test
     void whatIsSentIsNotedBeforeAndARefusalTakesTheNoteBack() {
         assertThat(held.sending(snapshot(2))).isTrue();
-        assertThat(store.held().get(SHOP)).containsExactlyInAnyOrder(new Revision(1), new Revision(2));
+        assertThat(store.heldOfTargets().get(SHOP)).containsExactlyInAnyOrder(new Revision(1), new Revision(2));
 
         held.refused();
 
-        assertThat(store.held().get(SHOP)).containsExactly(new Revision(1));
+        assertThat(store.heldOfTargets().get(SHOP)).containsExactly(new Revision(1));
         assertThat(held.snapshots()).extracting(TargetSnapshot::revision).containsExactly(new Revision(1));
     }
 
@@ -39,7 +40,7 @@ class SentRevisionsTest {
 
         held.refused();
 
-        assertThat(store.held().get(SHOP)).containsExactlyInAnyOrder(new Revision(1), new Revision(2));
+        assertThat(store.heldOfTargets().get(SHOP)).containsExactlyInAnyOrder(new Revision(1), new Revision(2));
     }
 
     @Test
@@ -64,7 +65,7 @@ class SentRevisionsTest {
         }
 
         assertThat(held.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
-        assertThat(store.held().get(SHOP))
+        assertThat(store.heldOfTargets().get(SHOP))
                 .hasSize(SentRevisions.OF_ADAPTER_MAX)
                 .map(Revision::value)
                 .contains(1L, 2L, 199L, 200L);
@@ -78,7 +79,7 @@ class SentRevisionsTest {
         held.refused();
 
         assertThat(held.sending(snapshot(3))).isFalse();
-        assertThat(store.held()).containsEntry(SHOP, Set.of(new Revision(1), new Revision(2)));
+        assertThat(store.heldOfTargets()).containsEntry(SHOP, Set.of(new Revision(1), new Revision(2)));
         assertThat(next.snapshots()).hasSize(2);
     }
 

@@ -1,0 +1,185 @@
+package dev.trimtab.core.southbound;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Connector;
+import dev.trimtab.core.southbound.backend.Remark;
+import dev.trimtab.core.southbound.drift.Adoption;
+import dev.trimtab.core.southbound.drift.DriftWatch;
+import dev.trimtab.core.southbound.reconcile.Backlog;
+import dev.trimtab.core.southbound.reconcile.Holdings;
+import dev.trimtab.core.southbound.reconcile.LateSets;
+import dev.trimtab.core.southbound.reconcile.Mastership;
+import dev.trimtab.core.southbound.reconcile.Reconciler;
+import dev.trimtab.core.southbound.reconcile.Releases;
+import dev.trimtab.core.southbound.reconcile.Results;
+import dev.trimtab.core.southbound.reconcile.SentRevisions;
+import dev.trimtab.core.southbound.state.Accounting;
+import dev.trimtab.core.southbound.state.InitialSync;
+import dev.trimtab.core.southbound.state.Observation;
+import dev.trimtab.core.southbound.state.StateReport;
+import dev.trimtab.core.southbound.state.TargetState;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.Targets;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
+final class BackendController implements Controller {
+    private final BackendId id;
+    private final TargetSettings settings;
+    private final ConnectionSettings connection;
+    private final Shared shared;
+    private final StateReport report;
+    private final Accounting accounting;
+    private final Backlog backlog = new Backlog();
+    private final LateSets lateSets;
+    private volatile @Nullable DriftWatch watch;
+
+    /** What the controllers of all backends share. */
+    record Shared(
+            Targets targets,
+            Connector connector,
+            Mastership mastership,
+            Holdings holdings,
+            Results results,
+            Releases releases,
+            InitialSync initialSync,
+            Adoption adoption,
+            Supervisor supervisor,
+            InstantSource clock) {}
+
+    BackendController(TargetSettings settings, String name, TargetState state, Shared shared) {
+        this.id = new BackendId(settings.target(), name);
+        this.settings = settings;
+        this.connection = requireNonNull(settings.backends().get(name));
+        this.shared = shared;
+        this.report = new StateReport(state, name, shared.clock());
+        this.accounting = new Accounting(report);
+        this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
+    }
+
+    BackendId id() {
+        return id;
+    }
+
+    ConnectionSettings connection() {
+        return connection;
+    }
+
+    Backlog backlog() {
+        return backlog;
+    }
+
+    boolean isConnected() {
+        return report.isConnected();
+    }
+
+    Optional<List<Remark>> remarks() {
+        return accounting.all();
+    }
+
+    /** Empty until it runs. */
+    Optional<DriftWatch> watch() {
+        return Optional.ofNullable(watch);
+    }
+
+    /** Takes back what it has reported: its settings count no more. */
+    void withdraw() {
+        report.withdraw();
+    }
+
+    /** From here on it neither takes over the backend nor reports. */
+    synchronized void end() {
+        backlog.close();
+        report.end();
+    }
+
+    @Override
+    public String name() {
+        return "reconciler";
+    }
+
+    @Override
+    public String subject() {
+        return id.toString();
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
+    @Override
+    public void run(Context supervision) {
+        shared.releases().recordRemoval(id.target());
+        long term = shared.mastership().next();
+        SentRevisions held = takeOver();
+        if (held == null) {
+            return;
+        }
+        backlog.signal();
+        var context = new Reconciler.Context(
+                id,
+                settings,
+                connection,
+                held,
+                lateSets,
+                shared.targets(),
+                shared.results(),
+                report,
+                accounting,
+                shared.releases(),
+                shared.clock());
+        Backend backend = connect();
+        var drift = new DriftWatch(context, backend, backlog, shared.adoption());
+        watch = drift;
+        Supervised driftCheck = shared.supervisor().start(drift);
+        Runnable onApplied = () -> {
+            supervision.succeeded();
+            shared.initialSync().confirmed(id.target());
+            drift.applied();
+        };
+        try {
+            new Reconciler(context, backend, backlog, term, onApplied, drift::look).run();
+        } finally {
+            driftCheck.cancel();
+            drift.end();
+            watch = null;
+        }
+    }
+
+    /** What the backend may hold; null for a controller that was ended, which must not take it from the one that follows. */
+    private synchronized @Nullable SentRevisions takeOver() {
+        return backlog.isClosed() ? null : shared.holdings().take(id);
+    }
+
+    /** A connection whose news wake the reconciler, and have the backend looked at. */
+    private Backend connect() {
+        var backend = new AtomicReference<Backend>();
+        var observation = shared.targets()
+                .find(id.target())
+                .map(view -> new Observation(
+                        id, view.model(), shared.targets(), report, shared.clock(), shared.initialSync()));
+        Runnable onSession = () -> {
+            backlog.signal();
+            Backend connected = backend.get();
+            if (connected != null) {
+                observation.ifPresent(looks -> looks.look(connected));
+            }
+        };
+        Backend opened = shared.connector().connect(id.target(), connection, onSession);
+        backend.set(opened);
+        onSession.run(); // the first session may have come before there was anybody to look
+        return opened;
+    }
+}

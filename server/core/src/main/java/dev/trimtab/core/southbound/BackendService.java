@@ -1,0 +1,167 @@
+package dev.trimtab.core.southbound;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.southbound.drift.DeviceConfiguration;
+import dev.trimtab.core.southbound.drift.Drift;
+import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.VisibleEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import dev.trimtab.model.Violation;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What people may do with backends: wait for them, see and settle drift, and import. Every edge calls it. Thread-safe. */
+public final class BackendService {
+    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    private final Backends backends;
+    private final ReadService reads;
+    private final TransactionService transactions;
+
+    public BackendService(Backends backends, ReadService reads, TransactionService transactions) {
+        this.backends = backends;
+        this.reads = reads;
+        this.transactions = transactions;
+    }
+
+    /**
+     * What a transaction's backends have answered in time.
+     *
+     * @param isComplete whether every target with a backend has a result
+     */
+    public record Awaited(List<TargetResult> results, boolean isComplete) {
+        /** The failure to tell if a backend has refused. */
+        public Optional<Failure.Refused> refusal() {
+            return results.stream()
+                    .filter(TargetResult::wasRefused)
+                    .findFirst()
+                    .map(result -> new Failure.Refused(result.target(), result.index(), result.message(), 0));
+        }
+    }
+
+    /**
+     * Waits for the backends of a transaction. When the server stops, the wait ends without results; the transaction stands.
+     *
+     * @param undoing who wants the whole transaction undone if a backend refuses it; null if it is to stay
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Refused} when it was to be undone
+     */
+    public Awaited await(CommitResult commit, Duration wait, @Nullable Principal undoing) {
+        List<TargetResult> results;
+        try {
+            results = backends.awaitResults(commit.index(), commit.revisions(), wait);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Awaited(List.of(), false);
+        }
+        Set<TargetId> missing = new HashSet<>(commit.targets().keySet());
+        for (TargetResult result : results) {
+            missing.remove(result.target());
+            if (undoing != null && result.wasRefused()) {
+                throw transactions.undo(undoing, result).asException();
+            }
+        }
+        return new Awaited(results, missing.stream().noneMatch(backends::drives));
+    }
+
+    /**
+     * A comparison, as one principal may see it.
+     *
+     * @param isCut whether there are more differences than are listed
+     */
+    public record VisibleDrift(Instant checked, List<Edit> edits, boolean isCut) {}
+
+    /** Compares now; empty where that is not possible. */
+    public Optional<VisibleDrift> drift(Principal principal, TargetId target) {
+        VisibleTarget visible = reads.read(principal, Action.READ, target);
+        return backends.drift(target)
+                .map(found -> new VisibleDrift(
+                        found.checked(),
+                        VisibleEdits.of(visible.model(), found.edits(), visible.visibility()),
+                        found.count() > found.edits().size()));
+    }
+
+    /** Gives the backends the configuration again. That changes no configuration, but needs the right to change all of it. */
+    public void correct(Principal principal, TargetId target) {
+        requireChangeOfAll(principal, target);
+        requireBackend(target);
+        backends.correct(target);
+    }
+
+    /**
+     * A change that the caller commits as any other.
+     *
+     * @param comment for a caller who gives none
+     */
+    public record Takeover(List<Operation> operations, Map<TargetId, Revision> expected, String comment) {}
+
+    /** The change that makes the drift the configuration. Secrets that the caller may not see are taken over too. */
+    public Takeover adoption(Principal principal, TargetId target) {
+        VisibleTarget visible = reads.read(principal, Action.READ, target);
+        requireBackend(target);
+        Drift drift = backends.drift(target)
+                .orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
+        List<Edit> edits = VisibleEdits.of(
+                visible.model(), drift.edits(), visible.visibility().revealing());
+        return new Takeover(
+                Drift.adoption(visible.view().snapshot(), edits),
+                Map.of(target, visible.revision()),
+                "taken over from the backend");
+    }
+
+    /**
+     * What an import would take and what it would leave.
+     *
+     * @param json the configuration, with secrets masked as everywhere
+     */
+    public record ImportPreview(String json, List<Violation> foreign) {}
+
+    /** For those who may read and change all of the target: no reader's rules have judged what a backend has. */
+    public ImportPreview previewImport(Principal principal, TargetId target, String backend) {
+        VisibleTarget visible = requireChangeOfAll(principal, target);
+        if (!visible.visibility().seesAllOf(Path.ROOT)) {
+            throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
+        }
+        DeviceConfiguration found = backends.read(target, backend);
+        return new ImportPreview(found.seen(visible.model(), visible.visibility()), found.foreign());
+    }
+
+    /** The change that makes all that a backend has the target's configuration. */
+    public Takeover importing(Principal principal, TargetId target, String backend) {
+        requireChangeOfAll(principal, target);
+        var value = new Value.Json(backends.read(target, backend).json().getBytes(StandardCharsets.UTF_8), true);
+        return new Takeover(
+                List.of(new Operation.Replace(target, Path.ROOT, value)), Map.of(), "imported from the backend");
+    }
+
+    private VisibleTarget requireChangeOfAll(Principal principal, TargetId target) {
+        VisibleTarget visible = reads.read(principal, Action.READ, target);
+        if (!reads.mayChangeAll(principal, target)) {
+            throw new Failure.Denied(principal.subject() + " may not change all of target " + target).asException();
+        }
+        return visible;
+    }
+
+    private void requireBackend(TargetId target) {
+        if (!backends.drives(target)) {
+            throw new Failure.FailedPrecondition("target " + target + " has no backend", List.of()).asException();
+        }
+    }
+}

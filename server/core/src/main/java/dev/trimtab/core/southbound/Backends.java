@@ -1,0 +1,60 @@
+package dev.trimtab.core.southbound;
+
+import dev.trimtab.core.southbound.backend.Remark;
+import dev.trimtab.core.southbound.drift.DeviceConfiguration;
+import dev.trimtab.core.southbound.drift.Drift;
+import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What is known of the targets' backends, whoever asks. {@link BackendService} adds rights and transactions. */
+public interface Backends {
+    /** Whether the target has a backend, which is kept as the configuration says. */
+    boolean drives(TargetId target);
+
+    /** Whether there is a connection to each of its backends. */
+    boolean reaches(TargetId target);
+
+    /** Compares what the target's backends have with what they were given: the first that differs. Empty where that cannot be known now. */
+    Optional<Drift> drift(TargetId target);
+
+    /** Gives the target's backends their configuration again, whatever they have. */
+    void correct(TargetId target);
+
+    /**
+     * All that one backend has configured.
+     *
+     * @param backend its name; empty for the target's only one
+     * @throws dev.trimtab.engine.failure.FailureException if there is no such backend, or it does not answer or does not tell
+     */
+    DeviceConfiguration read(TargetId target, String backend);
+
+    /** What the target's adapters say is not sent as it is written; empty for devices, and until an adapter has answered. */
+    default Optional<List<Remark>> remarks(TargetId target) {
+        return Optional.empty();
+    }
+
+    /**
+     * The result of a transaction at each target that has a backend, once all have one, or what there is after {@code wait}.
+     *
+     * @param revisions the transaction's targets, each with the revision it came to
+     */
+    List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait)
+            throws InterruptedException;
+
+    /** How a transaction stands at each backend of a target; nothing for a target that has no named backend. */
+    default List<Standing> standings(long index, TargetId target, Revision revision) {
+        return List.of();
+    }
+
+    /**
+     * How a transaction stands at one backend.
+     *
+     * @param status empty while the backend has not answered
+     */
+    record Standing(String backend, Optional<TargetResult.Status> status, boolean isConnected) {}
+}
