@@ -31,7 +31,7 @@ final class Allocations {
      * @param changes makes the steps in a draft
      */
     static List<Step> resolve(
-            WorkingTree.Ground ground, List<Step> steps, Consumer<TreeDraft> changes, Mistakes mistakes)
+            WorkingTree.BaseSnapshot ground, List<Step> steps, Consumer<TreeDraft> changes, Mistakes mistakes)
             throws DataValidationFailedException {
         if (steps.stream().noneMatch(Step.Allocate.class::isInstance)) {
             return List.of();

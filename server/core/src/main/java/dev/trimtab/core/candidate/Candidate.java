@@ -44,7 +44,7 @@ public record Candidate(
      * @param octets what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
      */
     public record Part(
-            WorkingTree.Ground ground,
+            WorkingTree.BaseSnapshot ground,
             DataTreeModification modification,
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes,

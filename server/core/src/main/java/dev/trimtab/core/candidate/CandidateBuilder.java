@@ -245,7 +245,7 @@ public final class CandidateBuilder {
     private Candidate.Part finish(WorkingTree tree, List<Step> own) {
         TargetId target = tree.target();
         LoadedModel model = tree.served().model();
-        WorkingTree.Ground ground = tree.ground();
+        WorkingTree.BaseSnapshot ground = tree.ground();
         try {
             List<Step> all = new ArrayList<>(own);
             all.addAll(Allocations.resolve(ground, own, draft -> change(target, model, own, draft), mistakes));
@@ -269,7 +269,7 @@ public final class CandidateBuilder {
     }
 
     private Candidate.Part part(
-            WorkingTree.Ground ground,
+            WorkingTree.BaseSnapshot ground,
             DataTreeModification modification,
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes) {
@@ -314,7 +314,7 @@ public final class CandidateBuilder {
 
     /** What a target that goes leaves behind is no configuration, and breaks no rule. */
     private void clear(WorkingTree tree) {
-        WorkingTree.Ground ground = tree.ground();
+        WorkingTree.BaseSnapshot ground = tree.ground();
         var draft = new TreeDraft(ground.modify());
         TreeEdits.delete(draft, Instance.root(tree.served().model()));
         DataTreeModification modification = draft.finish();

@@ -52,7 +52,7 @@ final class LinkCheck {
 
     /** A target's configuration. Its indexes are asked for late, because after a start they take time to build. */
     private record Tree(ServedModel served, NormalizedNode root, Supplier<ConstraintIndexes> indexes) {
-        static Tree of(WorkingTree.Ground ground) {
+        static Tree of(WorkingTree.BaseSnapshot ground) {
             return new Tree(ground.tree().served(), rootOf(ground.modify()), ground::indexes);
         }
 

@@ -32,7 +32,7 @@ record ValidatedChange(
      * @param changes makes it in a draft; called once a round
      * @param payload what the command writes itself, which is never removed and a violation where it may not exist
      */
-    static ValidatedChange of(WorkingTree.Ground ground, Consumer<TreeDraft> changes, Payload payload)
+    static ValidatedChange of(WorkingTree.BaseSnapshot ground, Consumer<TreeDraft> changes, Payload payload)
             throws DataValidationFailedException {
         ServedModel served = ground.tree().served();
         List<Instance> gone = new ArrayList<>();

@@ -31,8 +31,8 @@ public final class WorkingTree {
 
     private final TargetId target;
     private final ServedModel served;
-    private volatile Ground committed;
-    private volatile Ground top;
+    private volatile BaseSnapshot committed;
+    private volatile BaseSnapshot top;
 
     /** An empty tree. */
     public WorkingTree(TargetId target, ServedModel served, Base base) {
@@ -51,7 +51,7 @@ public final class WorkingTree {
     }
 
     /** What a candidate is built on: the tree with everything that was stacked when it was asked for. Immutable. */
-    public final class Ground {
+    public final class BaseSnapshot {
         private final DataTree data;
         private final Base base;
         private final DataTreeTip tip;
@@ -59,7 +59,7 @@ public final class WorkingTree {
         private final @Nullable NormalizedNode root;
         private volatile ConstraintIndexes indexes;
 
-        private Ground(
+        private BaseSnapshot(
                 DataTree data,
                 Base base,
                 DataTreeTip tip,
@@ -88,7 +88,7 @@ public final class WorkingTree {
 
         /** Whether both are the same tree, and not only the same revision: one that was replayed from the log is another tree. */
         @SuppressWarnings("ReferenceEquality") // an equal root of another tree is another one to the library
-        public boolean isSameAs(Ground other) {
+        public boolean isSameAs(BaseSnapshot other) {
             return base.equals(other.base) && root == other.root;
         }
 
@@ -115,12 +115,12 @@ public final class WorkingTree {
         return served;
     }
 
-    public Ground ground() {
+    public BaseSnapshot ground() {
         return top;
     }
 
     /** The committed state, whatever is stacked on it. */
-    public Ground committed() {
+    public BaseSnapshot committed() {
         return committed;
     }
 
@@ -135,7 +135,7 @@ public final class WorkingTree {
         NormalizedNode root = part.tip().getRootNode().dataAfter();
         top = root != null && beginsNewTree(next)
                 ? ground(served.model().newTree(root), next, part.indexes())
-                : new Ground(part.ground().data, next, part.tip(), part.modification(), root, part.indexes());
+                : new BaseSnapshot(part.ground().data, next, part.tip(), part.modification(), root, part.indexes());
     }
 
     private static boolean beginsNewTree(Base base) {
@@ -143,13 +143,13 @@ public final class WorkingTree {
     }
 
     /** The tree as it is now. Its own tip would move on with the next commit; that of an idle change stays. */
-    private Ground ground(DataTree tree, Base base, ConstraintIndexes indexes) {
+    private BaseSnapshot ground(DataTree tree, Base base, ConstraintIndexes indexes) {
         DataTreeSnapshot snapshot = tree.takeSnapshot();
         DataTreeModification idle = snapshot.newModification();
         idle.ready();
         try {
             NormalizedNode root = snapshot.readNode(YangInstanceIdentifier.of()).orElse(null);
-            return new Ground(tree, base, tree.prepare(idle), snapshot, root, indexes);
+            return new BaseSnapshot(tree, base, tree.prepare(idle), snapshot, root, indexes);
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("a change of nothing does not fit target " + target, e);
         }
@@ -168,7 +168,7 @@ public final class WorkingTree {
     /** Commits a candidate that was built on the committed state; what is stacked above it stays. */
     public synchronized TargetSnapshot commit(
             UUID proposal,
-            Ground builtOn,
+            BaseSnapshot builtOn,
             DataTreeCandidateTip candidate,
             ConstraintIndexes after,
             long transaction,

@@ -63,7 +63,7 @@ public final class WorkingTrees {
         return base(target, WorkingTree::committed);
     }
 
-    private Base base(TargetId target, Function<WorkingTree, WorkingTree.Ground> state) {
+    private Base base(TargetId target, Function<WorkingTree, WorkingTree.BaseSnapshot> state) {
         WorkingTree tree = trees.get(target);
         return tree == null
                 ? removed.getOrDefault(target, Base.NONE)

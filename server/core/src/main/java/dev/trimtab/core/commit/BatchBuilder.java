@@ -53,10 +53,10 @@ final class BatchBuilder {
     }
 
     /**
-     * Has commands built on top of what is built; called while the round {@link #isOpen}.
+     * Has commands built on top of what is built; called while the batch {@link #isOpen}.
      *
      * @return ends the work when it is cancelled
-     * @throws OutOfMemoryError when the system has no thread left; the round is as it was
+     * @throws OutOfMemoryError when the system has no thread left; the batch is as it was
      */
     Future<?> add(Collection<PendingCommand> more, ExecutorService threads) {
         expect(more);
@@ -153,7 +153,7 @@ final class BatchBuilder {
     /**
      * Waits for the end or for {@link #wakeUp}, but no longer than {@code patience} for one command.
      *
-     * @return whether the round is over
+     * @return whether the batch is over
      */
     synchronized boolean await(Duration patience) {
         while (!over && !isWoken) {
@@ -177,7 +177,7 @@ final class BatchBuilder {
         notifyAll();
     }
 
-    /** The command that takes long, or whose candidate is large, and is left aside when the round is over. */
+    /** The command that takes long, or whose candidate is large, and is left aside when the batch is over. */
     synchronized Optional<PendingCommand> slow() {
         return Optional.ofNullable(present);
     }

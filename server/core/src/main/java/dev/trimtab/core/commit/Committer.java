@@ -6,14 +6,8 @@ import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Previews;
 import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.candidate.WorkingTrees;
-import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.history.TransactionCodec;
-import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
@@ -26,64 +20,61 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
  * Turns commands into committed transactions, a batch at a time, and follows the log; the single writer of the trees.
  *
- * <p>Not thread-safe: the transaction service gives it one thread.
+ * <p>It is a state machine, and {@link #step} makes one transition:
+ *
+ * <pre>
+ * Idle     to Building  when there are commands whose targets are not locked
+ * Building to Ready     when all of them are built, or one is slow
+ * Ready    to Building  when more arrive while the batch before is being written
+ * Ready    to Idle      when that is written; this batch is proposed
+ * </pre>
+ *
+ * A command is in one place at a time: the {@link CommandQueue}, the batch that is being built, a {@link SlowBuild}, or the {@link LogWriter}.
+ * Not thread-safe but for what says so: {@link CommitThread} gives it one thread.
  */
 public final class Committer {
-    /** How long everybody waits for a further command that takes long, after the first. */
+    /** How long everybody waits for a further slow command, after the first. */
     private static final Duration PATIENCE_MIN = Duration.ofMillis(2);
+    /** How soon it sees what nobody wakes it for: a caller that has left, a transaction of another node, a stop. */
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final ConfigStore store;
+    private final TransactionSettings settings;
+    private final WorkingTrees trees = new WorkingTrees();
+    private final TargetLocks locks = new TargetLocks(trees);
+    private final List<SlowBuild> slow = new ArrayList<>();
+    private final CommandQueue queue;
     private final LogFollower log;
     private final Builders builders;
     private final Previews previews;
-    private final IdempotencyKeys keys;
-    private final WorkingTrees trees = new WorkingTrees();
-    private final TargetLocks turns;
-    private final BatchWriter batches;
-    private final Duration patience;
-    private final boolean pipelined;
-    private final int batchMax;
-    private final List<Aside> aside = new ArrayList<>();
-    private final List<Written> written = new ArrayList<>();
+    private final RepeatedRequests repeated;
+    private final LogWriter writer;
+    private State state = new Idle();
+    private Duration patience;
 
-    /**
-     * A command that takes long to build.
-     *
-     * @param grounds of the targets that are kept for it
-     * @param thread ends the work when it is cancelled
-     * @param finished what comes of it; nothing if it was answered
-     */
-    private record Aside(
-            PendingCommand pending,
-            Map<TargetId, WorkingTree.Ground> grounds,
-            Future<?> thread,
-            CompletableFuture<Optional<Finished>> finished) {
-        void endIfGivenUp() {
-            if (pending.isGivenUp()) {
-                thread.cancel(true);
-            }
-        }
-    }
+    private sealed interface State {}
 
-    /**
-     * A large candidate that is written to the log, in parts, while others go on.
-     *
-     * @param targets that are kept for it
-     */
-    private record Written(Built built, Set<TargetId> targets, CompletableFuture<CommitOutcome> outcome) {}
+    /** No batch is being built. One may be being written. */
+    private record Idle() implements State {}
+
+    /** A builder thread works on the batch. */
+    private record Building(Batch batch, Future<?> thread) implements State {}
+
+    /** The batch waits for the one before it. */
+    private record Ready(Batch batch) implements State {}
+
+    /** @param isPipelined whether the batch before was being written when this one began */
+    private record Batch(BatchBuilder builder, boolean isPipelined) {}
 
     public Committer(
             ConfigStore store,
@@ -93,15 +84,14 @@ public final class Committer {
             IdempotencyKeys keys,
             TransactionSettings settings) {
         this.store = store;
+        this.settings = settings;
+        this.patience = settings.patience();
+        this.queue = new CommandQueue(settings.queueMax());
         this.log = new LogFollower(store, catalogs, targets, keys, trees);
         this.builders = new Builders(catalogs, trees, clock);
         this.previews = new Previews(catalogs, trees, targets);
-        this.keys = keys;
-        this.turns = new TargetLocks(this::concerned, settings.commitTimeout(), clock);
-        this.batches = new BatchWriter(store, log, trees, turns, builders.threads());
-        this.patience = settings.patience();
-        this.pipelined = settings.pipelined();
-        this.batchMax = settings.batchMax();
+        this.repeated = new RepeatedRequests(store, keys, builders.threads());
+        this.writer = new LogWriter(store, log, trees, queue, builders.threads());
     }
 
     /**
@@ -133,242 +123,197 @@ public final class Committer {
         log.follow();
     }
 
-    /** Follows what no command of this server waits for: a commit whose answer came too late, or another node's. */
-    void followNews() {
-        log.followNews();
+    /** Queues a command; false if too many wait. For any thread. */
+    public boolean offer(PendingCommand pending) {
+        return queue.offer(pending);
     }
 
-    /**
-     * Builds, validates and commits commands, in order.
-     *
-     * <p>Their results are completed when this returns, but for those that take long to build, those that wait for the same targets, and
-     * those that are still being written because others wait already: {@link #isBusy} says whether there are some, and later calls answer
-     * them.
-     *
-     * @param later those that come after them; some may be taken out and committed too, and for the rest the next call comes at once
-     */
-    public void commit(List<PendingCommand> arrived, Arrivals later) {
-        turns.arrive(arrived);
+    CommandQueue queue() {
+        return queue;
+    }
+
+    /** Whether a command has not been answered yet. */
+    public boolean isBusy() {
+        return !(state instanceof Idle) || writer.isBusy() || !slow.isEmpty() || !queue.isEmpty();
+    }
+
+    /** Makes one transition, or waits a moment for something to do. */
+    public void step() throws InterruptedException {
+        switch (state) {
+            case Idle _ -> state = collect();
+            case Building(Batch batch, Future<?> thread) -> state = awaitBuilder(batch, thread);
+            case Ready(Batch batch) -> {
+                if (!grow(batch)) {
+                    state = new Idle();
+                    propose(batch);
+                }
+            }
+        }
+    }
+
+    /** Takes in what has been finished meanwhile, and begins a batch with the commands that may begin. */
+    private State collect() throws InterruptedException {
+        if (!isBusy()) {
+            log.followNews();
+            queue.await(POLL);
+            return state;
+        }
+        catchUp();
+        List<PendingCommand> commands = queue.take(settings.batchMax(), locks.mayBegin());
+        if (commands.isEmpty()) {
+            patience = settings.patience();
+            if (isBusy()) {
+                queue.await(POLL);
+            }
+            return state;
+        }
+        var batch = new Batch(new BatchBuilder(builders::build), writer.isWritingBatch());
+        if (commands.stream().anyMatch(writer::isWriting)) {
+            writer.awaitBatch();
+        }
+        writer.whenBatchIsWritten(batch.builder()::wakeUp);
+        return build(batch, commands);
+    }
+
+    private void catchUp() {
         try {
-            batches.follow();
-            takeInFinished();
+            writer.follow();
+            slow.forEach(SlowBuild::cancelIfGivenUp);
+            List<SlowBuild> finished =
+                    slow.stream().filter(one -> one.finished().isDone()).toList();
+            if (!finished.isEmpty() || !writer.isWritingBatch()) {
+                writer.awaitBatch();
+            }
+            writer.settleLarge();
+            slow.removeAll(finished);
+            finished.forEach(this::propose);
         } catch (FailureException e) {
-            fail(turns.all(), e);
+            fail(queue.takeAll(), e);
         } catch (RuntimeException e) {
-            fail(turns.all(), new Failure.Internal(e).asException());
+            fail(queue.takeAll(), new Failure.Internal(e).asException());
             throw e;
         }
-        Duration left = patience;
-        for (List<PendingCommand> next = turns.next(); !next.isEmpty(); next = turns.next()) {
-            left = build(next, left, later);
-        }
-        if (!later.awaitDuring(batches.writing())) {
-            batches.stands();
+    }
+
+    private State build(Batch batch, List<PendingCommand> commands) {
+        List<PendingCommand> fresh =
+                commands.stream().filter(pending -> !repeated.answer(pending)).toList();
+        try {
+            return new Building(batch, batch.builder().add(fresh, builders.threads()));
+        } catch (OutOfMemoryError e) { // the system has no thread left
+            fail(fresh, new Failure.Internal(e).asException());
+            return new Ready(batch);
         }
     }
 
-    /** Takes in what was built or written aside meanwhile. */
-    private void takeInFinished() {
-        aside.forEach(Aside::endIfGivenUp);
-        List<Aside> finished =
-                aside.stream().filter(one -> one.finished().isDone()).toList();
-        List<Written> settled =
-                written.stream().filter(one -> one.outcome().isDone()).toList();
-        if (!finished.isEmpty() || !settled.isEmpty()) {
-            batches.stands();
+    /** The batch before is answered as soon as it is written. A slow command is left to its thread, with its targets locked. */
+    private State awaitBuilder(Batch batch, Future<?> thread) {
+        if (!batch.builder().await(patience)) {
+            writer.settleBatchIfWritten();
+            return state;
         }
-        aside.removeAll(finished);
-        finished.forEach(this::takeIn);
-        settled.forEach(this::settle);
+        batch.builder().slow().ifPresent(pending -> {
+            Map<TargetId, WorkingTree.BaseSnapshot> bases = new HashMap<>();
+            for (TargetId target : locks.wanted(pending.command())) {
+                trees.find(target).ifPresent(tree -> bases.put(target, tree.ground()));
+            }
+            locks.lock(bases.keySet());
+            slow.add(new SlowBuild(pending, bases, thread, batch.builder().late()));
+            var _ = batch.builder().late().whenComplete((_, _) -> queue.wakeUp());
+            patience = PATIENCE_MIN;
+        });
+        return new Ready(batch);
+    }
+
+    /** While the batch before is being written, commands that arrive join this one. False when this one is complete. */
+    private boolean grow(Batch batch) throws InterruptedException {
+        if (!writer.isWritingBatch() || !batch.builder().isOpen()) {
+            return false;
+        }
+        List<PendingCommand> more =
+                queue.take(settings.batchMax() - batch.builder().size(), locks.mayBegin());
+        if (more.stream().anyMatch(writer::isWriting)) {
+            queue.putBack(more);
+            return false;
+        }
+        if (more.isEmpty()) {
+            queue.await(POLL);
+        } else {
+            state = build(batch, more);
+        }
+        return true;
+    }
+
+    /** Writes the batch, or has it built again if the batch before was not committed as it was built. */
+    private void propose(Batch batch) {
+        BatchBuilder built = batch.builder();
+        queue.putBack(built.left());
+        if (built.slow().isEmpty() && built.left().isEmpty()) {
+            patience = settings.patience();
+        }
+        try {
+            if (writer.awaitBatch()) {
+                // Those who were just answered may well come again, although none of them is here yet.
+                boolean isMoreComing = settings.pipelined() && (batch.isPipelined() || !queue.isEmpty());
+                writer.write(built.built(), built.replies(), isMoreComing, built.time());
+            } else {
+                queue.putBack(built.commands());
+            }
+        } catch (RuntimeException e) {
+            fail(built.commands(), new Failure.Internal(e).asException());
+            trees.unstack();
+            throw e;
+        }
+    }
+
+    /** Writes what a slow command has come to, unless another node has changed one of its targets meanwhile. */
+    private void propose(SlowBuild one) {
+        Set<TargetId> targets = one.bases().keySet();
+        locks.unlock(targets);
+        one.finished().join().ifPresent(finished -> {
+            if (!one.isCurrent(trees)) {
+                one.pending().result().completeExceptionally(new OvertakenException());
+            } else if (!repeated.answer(one.pending())) {
+                switch (finished) {
+                    case Reply reply -> reply.give();
+                    case Built built ->
+                        propose(
+                                built.withSystem(trees.require(TargetId.SYSTEM)
+                                        .committed()
+                                        .base()),
+                                targets);
+                }
+            }
+        });
+    }
+
+    private void propose(Built built, Set<TargetId> targets) {
+        if (!built.isLarge()) {
+            writer.write(List.of(built), List.of(), false, 0);
+        } else if (!built.pending().isGivenUp()) {
+            locks.lock(targets);
+            writer.writeLarge(built, () -> locks.unlock(targets));
+        }
     }
 
     private static void fail(Collection<PendingCommand> commands, FailureException failure) {
         commands.forEach(pending -> pending.result().completeExceptionally(failure));
     }
 
-    /** Whether {@link #commit} is to be called again, also when no command has arrived. */
-    public boolean isBusy() {
-        return batches.isBusy() || !aside.isEmpty() || !written.isEmpty() || turns.isAnybodyWaiting();
-    }
-
     /** Answers everybody who still waits. */
     public void close(FailureException failure) {
-        batches.close(failure);
-        fail(aside.stream().map(Aside::pending).toList(), failure);
-        for (Written one : written) {
-            var _ = one.outcome().whenComplete((_, _) -> answer(one));
+        while (state instanceof Building(Batch batch, Future<?> thread)) {
+            state = awaitBuilder(batch, thread);
         }
-        fail(turns.all(), failure);
+        if (state instanceof Ready(Batch batch)) {
+            fail(batch.builder().commands(), failure);
+            fail(batch.builder().left(), failure);
+        }
+        writer.close(failure);
+        fail(slow.stream().map(SlowBuild::pending).toList(), failure);
+        fail(queue.takeAll(), failure);
         builders.threads().shutdown();
         log.end();
-    }
-
-    /** The targets that a command may change. */
-    private Set<TargetId> concerned(Command command) {
-        Set<TargetId> concerned = new HashSet<>();
-        for (Operation operation : command.operations()) {
-            concerned.add(operation.target());
-            if (operation.target().equals(TargetId.SYSTEM)) {
-                concerned.addAll(TargetCatalog.named(operation.path(), trees.configurable()));
-            }
-        }
-        return concerned;
-    }
-
-    /**
-     * Builds what can be built in time while the batch before is written, and begins to write it; leaves aside what takes longer.
-     *
-     * @return the patience for the next ones
-     */
-    private Duration build(List<PendingCommand> commands, Duration patience, Arrivals later) {
-        boolean isWriting = batches.isBusy();
-        if (commands.stream().anyMatch(batches::isWriting)) {
-            batches.stands();
-        }
-        var round = new BatchBuilder(builders::build);
-        var _ = batches.writing().whenComplete((_, _) -> round.wakeUp());
-        for (List<PendingCommand> next = commands; !next.isEmpty(); next = further(round, later)) {
-            add(round, next, patience);
-        }
-        turns.comeBack(round.left());
-        if (batches.stands()) {
-            // Those who were just answered may well come again, although none of them is here yet.
-            write(round, pipelined && (isWriting || !round.left().isEmpty() || !later.isEmpty()));
-        } else {
-            turns.comeBack(round.commands());
-        }
-        return round.slow().isPresent() ? PATIENCE_MIN : patience;
-    }
-
-    private void add(BatchBuilder round, List<PendingCommand> commands, Duration patience) {
-        List<PendingCommand> fresh =
-                commands.stream().filter(pending -> !isAnswered(pending)).toList();
-        Future<?> thread;
-        try {
-            thread = round.add(fresh, builders.threads());
-        } catch (OutOfMemoryError e) { // the system has no thread left
-            fail(fresh, new Failure.Internal(e).asException());
-            return;
-        }
-        while (!round.await(patience)) {
-            batches.settleIfWritten();
-        }
-        round.slow().ifPresent(pending -> leaveAside(pending, thread, round.late()));
-    }
-
-    /** The commands that join a round because the batch before it is still being written; none when the round is complete. */
-    private List<PendingCommand> further(BatchBuilder round, Arrivals later) {
-        boolean isAnybodyAhead = turns.isAnybodyWaiting() || !aside.isEmpty() || !written.isEmpty();
-        if (isAnybodyAhead || !round.isOpen() || !later.awaitDuring(batches.writing())) {
-            return List.of();
-        }
-        List<PendingCommand> further = later.take(batchMax - round.size());
-        if (further.stream().anyMatch(batches::isWriting)) {
-            turns.arrive(further);
-            return List.of();
-        }
-        return further;
-    }
-
-    private void write(BatchBuilder round, boolean isMoreComing) {
-        try {
-            batches.write(round.built(), round.replies(), isMoreComing, round.time());
-        } catch (RuntimeException e) {
-            fail(round.commands(), new Failure.Internal(e).asException());
-            trees.unstack();
-            throw e;
-        }
-    }
-
-    private void leaveAside(PendingCommand pending, Future<?> thread, CompletableFuture<Optional<Finished>> finished) {
-        Map<TargetId, WorkingTree.Ground> grounds = new HashMap<>();
-        for (TargetId target : turns.wanted(pending.command())) {
-            trees.find(target).ifPresent(tree -> grounds.put(target, tree.ground()));
-        }
-        turns.take(grounds.keySet());
-        aside.add(new Aside(pending, grounds, thread, finished));
-    }
-
-    /** Commits what was built aside, unless another node has changed a target meanwhile. */
-    private void takeIn(Aside one) {
-        turns.leave(one.grounds().keySet());
-        one.finished().join().ifPresent(finished -> {
-            if (!one.grounds().values().stream().allMatch(this::isPresent)) {
-                one.pending().result().completeExceptionally(new OvertakenException());
-            } else if (!isAnswered(one.pending())) {
-                switch (finished) {
-                    case Reply reply -> reply.give();
-                    case Built built -> takeIn(built, one.grounds().keySet());
-                }
-            }
-        });
-    }
-
-    private void takeIn(Built built, Set<TargetId> targets) {
-        Built present =
-                built.withSystem(trees.require(TargetId.SYSTEM).committed().base());
-        if (built.isLarge()) {
-            write(present, targets);
-        } else {
-            batches.write(List.of(present), List.of(), false, 0);
-        }
-    }
-
-    /** Whether a target is as it was; one that got another model has another tree, perhaps at the same revision. */
-    private boolean isPresent(WorkingTree.Ground ground) {
-        WorkingTree tree = ground.tree();
-        return trees.find(tree.target()).filter(tree::equals).isPresent()
-                && tree.committed().isSameAs(ground);
-    }
-
-    private void write(Built built, Set<TargetId> targets) {
-        if (!built.pending().isGivenUp()) {
-            turns.take(targets);
-            var outcome = BatchWriter.begin(
-                    () -> store.commit(List.of(built.proposal())).getFirst(), builders.threads());
-            log.expect(List.of(built));
-            written.add(new Written(built, targets, outcome));
-        }
-    }
-
-    /** Shows and answers what was written; others may have followed it in the log by now. */
-    private void settle(Written one) {
-        batches.follow();
-        log.forget(List.of(one.built()));
-        written.remove(one);
-        turns.leave(one.targets());
-        answer(one);
-    }
-
-    private static void answer(Written one) {
-        try {
-            one.built().answer(one.outcome().join());
-        } catch (CompletionException e) {
-            one.built().fail(e);
-        }
-    }
-
-    /** Answers a request that has led to a transaction already. */
-    private boolean isAnswered(PendingCommand pending) {
-        try {
-            Optional<Long> index = keys.find(pending);
-            index.ifPresent(earlier -> builders.threads().execute(() -> answer(pending, earlier)));
-            return index.isPresent();
-        } catch (FailureException e) {
-            return pending.result().completeExceptionally(e);
-        } catch (OutOfMemoryError e) { // the system has no thread left
-            return pending.result().completeExceptionally(new Failure.Internal(e).asException());
-        }
-    }
-
-    private void answer(PendingCommand pending, long index) {
-        try {
-            pending.result().complete(earlier(index));
-        } catch (FailureException e) {
-            pending.result().completeExceptionally(e);
-        } catch (RuntimeException e) {
-            pending.result().completeExceptionally(new Failure.Internal(e).asException());
-        }
     }
 
     /** What somebody's key has led to, in all that is committed by now; for any thread. */
@@ -377,16 +322,6 @@ public final class Committer {
         if (!log.await(store.lastIndex(), longest)) {
             throw new Failure.Unavailable("the newest configuration", Duration.ofSeconds(1)).asException();
         }
-        return keys.find(principal, key).map(this::earlier);
-    }
-
-    private CommitResult earlier(long index) {
-        Transaction transaction = store.transaction(index)
-                .map(TransactionCodec::decode)
-                .orElseThrow(() -> new Failure.FailedPrecondition(
-                                "this request was committed already, as transaction " + index
-                                        + ", which is no longer kept; use a new idempotency key to make the change again")
-                        .asException());
-        return new CommitResult(index, transaction.time(), transaction.targets());
+        return repeated.find(principal, key);
     }
 }

@@ -237,7 +237,7 @@ final class LogFollower {
     }
 
     private void replay(WorkingTree tree, TargetChange change, Transaction transaction, UUID proposal) {
-        WorkingTree.Ground ground = tree.committed();
+        WorkingTree.BaseSnapshot ground = tree.committed();
         DataTreeModification modification = ground.modify();
         TreeEdits.apply(modification, tree.served().model(), change.edits());
         modification.ready();

@@ -1,102 +1,64 @@
 package dev.trimtab.core.commit;
 
 import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.WorkingTrees;
+import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.TargetId;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Whose turn it is: commands for one target are built one after the other, in the order in which they came, however long one takes;
- * commands for other targets do not wait for it.
+ * Locks the targets of a slow command. Commands for those targets wait in their order; commands for other targets go on.
  *
  * <p>A command gets all its targets at once or none of them, so that no two can wait for each other. A dry run changes nothing, and
  * neither waits nor is waited for. Not thread-safe.
  */
 final class TargetLocks {
-    private final Function<Command, Set<TargetId>> targets;
-    private final Duration waitMax;
-    private final InstantSource clock;
-    private final Set<TargetId> taken = new HashSet<>();
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final WorkingTrees trees;
+    private final Set<TargetId> locked = new HashSet<>();
 
-    private record Waiting(PendingCommand pending, Instant since) {}
-
-    /**
-     * Nobody waits yet.
-     *
-     * @param targets what a command may change
-     * @param waitMax how long a command may wait before it is given up
-     */
-    TargetLocks(Function<Command, Set<TargetId>> targets, Duration waitMax, InstantSource clock) {
-        this.targets = targets;
-        this.waitMax = waitMax;
-        this.clock = clock;
+    TargetLocks(WorkingTrees trees) {
+        this.trees = trees;
     }
 
-    void arrive(Collection<PendingCommand> commands) {
-        Instant now = clock.instant();
-        commands.forEach(pending -> waiting.addLast(new Waiting(pending, now)));
-    }
-
-    /** Lets commands that were taken out be the next again, in their order. */
-    void comeBack(List<PendingCommand> commands) {
-        Instant now = clock.instant();
-        commands.reversed().forEach(pending -> waiting.addFirst(new Waiting(pending, now)));
-    }
-
-    /** Takes out the commands whose turn it is, in their order. */
-    List<PendingCommand> next() {
-        if (taken.isEmpty()) {
-            return all();
+    /** Tests the queue's commands in their order. One that has to wait holds up the later ones for all its targets. */
+    Predicate<PendingCommand> mayBegin() {
+        if (locked.isEmpty()) {
+            return _ -> true;
         }
-        List<PendingCommand> next = new ArrayList<>();
-        Instant oldest = clock.instant().minus(waitMax);
-        Set<TargetId> ahead = new HashSet<>(taken);
-        waiting.removeIf(one -> {
-            Set<TargetId> wanted = wanted(one.pending.command());
-            if (Collections.disjoint(ahead, wanted)) {
-                next.add(one.pending);
-                return true;
+        Set<TargetId> ahead = new HashSet<>(locked);
+        return pending -> {
+            Set<TargetId> wanted = wanted(pending.command());
+            boolean isFree = Collections.disjoint(ahead, wanted);
+            if (!isFree) {
+                ahead.addAll(wanted);
             }
-            ahead.addAll(wanted);
-            return oldest.isAfter(one.since) && one.pending.giveUp();
-        });
-        return next;
+            return isFree;
+        };
     }
 
-    boolean isAnybodyWaiting() {
-        return !waiting.isEmpty();
-    }
-
-    /** Takes out everybody, whoever's turn it is. */
-    List<PendingCommand> all() {
-        List<PendingCommand> all = waiting.stream().map(Waiting::pending).toList();
-        waiting.clear();
-        return all;
-    }
-
-    /** What a command keeps others from while it is built aside: nothing for a dry run. */
+    /** The targets that a command may change. */
     Set<TargetId> wanted(Command command) {
-        return command.dryRun() ? Set.of() : targets.apply(command);
+        Set<TargetId> wanted = new HashSet<>();
+        for (Operation operation : command.dryRun() ? List.<Operation>of() : command.operations()) {
+            wanted.add(operation.target());
+            if (operation.target().equals(TargetId.SYSTEM)) {
+                wanted.addAll(TargetCatalog.named(operation.path(), trees.configurable()));
+            }
+        }
+        return wanted;
     }
 
-    /** Keeps others from the targets until {@link #leave}. */
-    void take(Set<TargetId> wanted) {
-        taken.addAll(wanted);
+    void lock(Set<TargetId> targets) {
+        locked.addAll(targets);
     }
 
-    void leave(Set<TargetId> wanted) {
-        taken.removeAll(wanted);
+    void unlock(Set<TargetId> targets) {
+        locked.removeAll(targets);
     }
 }

@@ -22,7 +22,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.QuotedKeys;
 import dev.trimtab.core.command.RollbackCommand;
-import dev.trimtab.core.commit.CommitQueue;
+import dev.trimtab.core.commit.CommitThread;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.OvertakenException;
@@ -85,7 +85,7 @@ public final class TransactionService implements AutoCloseable {
     private final CommandAudit audit;
     private final TransactionSettings settings;
     private final Committer committer;
-    private final CommitQueue queue;
+    private final CommitThread queue;
 
     public TransactionService(
             ConfigStore store,
@@ -125,7 +125,7 @@ public final class TransactionService implements AutoCloseable {
                 clock,
                 new IdempotencyKeys(settings.idempotencyKeysMax()),
                 settings);
-        this.queue = new CommitQueue(committer, settings);
+        this.queue = new CommitThread(committer, settings);
     }
 
     /**

@@ -13,7 +13,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.commit.Arrivals;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.OvertakenException;
@@ -99,7 +98,7 @@ class GivenUpCommandsTest {
         PendingCommand pen = pending(ADD_PEN, leavesAfter(1));
         PendingCommand order = pending(ORDER_PEN, () -> false);
 
-        committer.commit(List.of(pen, order), new Arrivals(1));
+        Steps.commit(committer, List.of(pen, order));
 
         assertThat(pen.result()).isCompletedExceptionally();
         assertThat(order.result().exceptionNow()).isInstanceOf(OvertakenException.class);

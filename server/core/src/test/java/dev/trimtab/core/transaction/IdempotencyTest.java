@@ -15,7 +15,6 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.OperationsDigest;
-import dev.trimtab.core.commit.Arrivals;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.TransactionSettings;
@@ -114,7 +113,7 @@ class IdempotencyTest {
         PendingCommand first = pending();
         PendingCommand second = pending();
 
-        committer.commit(List.of(first, second), new Arrivals(1));
+        Steps.commit(committer, List.of(first, second));
 
         assertThat(first.result().resultNow().index()).isEqualTo(2);
         assertThat(second.result().join().index()).isEqualTo(2);

@@ -15,7 +15,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.commit.Arrivals;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.OvertakenException;
@@ -103,7 +102,7 @@ class LateCommitTest {
 
         PendingCommand ink = pending(ADD_INK);
         PendingCommand order = pending(ORDER_PEN);
-        committer.commit(List.of(ink, order), new Arrivals(1));
+        Steps.commit(committer, List.of(ink, order));
 
         assertThat(List.of(ink, order))
                 .allSatisfy(one -> assertThat(one.result())
@@ -143,7 +142,7 @@ class LateCommitTest {
         PendingCommand order = pending(ORDER_PEN);
         store.takeAtMost(1);
 
-        committer().commit(List.of(pen, order), new Arrivals(1));
+        Steps.commit(committer(), List.of(pen, order));
 
         assertThat(pen.result().resultNow().index()).isEqualTo(2);
         assertThat(order.result().resultNow().index()).isEqualTo(3);

@@ -13,7 +13,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.commit.Arrivals;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.TransactionSettings;
@@ -153,7 +152,7 @@ class LongChangesTest {
         PendingCommand removal = pending(() -> false, REMOVAL_OF_ROME);
         PendingCommand other = pending(() -> false, price(LIMA, "pen"));
 
-        committer.commit(List.of(large, both, behind, removal, other), new Arrivals(1));
+        List.of(large, both, behind, removal, other).forEach(committer::offer);
         commitUntilDone(committer, other);
 
         assertThat(List.of(large, both, behind, removal))
@@ -167,9 +166,9 @@ class LongChangesTest {
     }
 
     private static void commitUntilDone(Committer committer, PendingCommand... commands) {
-        while (!Stream.of(commands).allMatch(one -> one.result().isDone())) {
-            committer.commit(List.of(), new Arrivals(1));
-        }
+        Steps.until(
+                committer,
+                () -> Stream.of(commands).allMatch(one -> one.result().isDone()));
     }
 
     private static long index(PendingCommand pending) {

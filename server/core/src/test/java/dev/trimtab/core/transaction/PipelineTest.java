@@ -13,7 +13,6 @@ import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.commit.Arrivals;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.TransactionSettings;
@@ -37,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +54,6 @@ class PipelineTest {
     private final ConfigStore memory = ConfigStore.inMemory();
     private final CountDownLatch isNextBuilt = new CountDownLatch(1);
     private final AtomicBoolean isFirstWrite = new AtomicBoolean(true);
-    private final Arrivals later = new Arrivals(1000);
     private final List<Integer> batchSizes = new CopyOnWriteArrayList<>();
     private boolean isWritingRefused;
     private final Committer committer = new Committer(
@@ -88,7 +87,7 @@ class PipelineTest {
     @BeforeEach
     void addTheShop() {
         committer.begin(1);
-        committer.commit(List.of(pending(ADD_SHOP)), new Arrivals(1));
+        Steps.commit(committer, List.of(pending(ADD_SHOP)));
     }
 
     private static PendingCommand pending(Operation operation) {
@@ -109,15 +108,22 @@ class PipelineTest {
                 new CompletableFuture<>());
     }
 
-    private PendingCommand commitWhileThePenIsWritten(Operation operation) {
-        PendingCommand pen = pending(CREATE_PEN);
-        PendingCommand next = pending(operation, isNextBuilt::countDown);
-        later.offer(next);
-        committer.commit(List.of(pen), later);
-        assertThat(pen.result()).isNotDone();
-        assertThat(committer.isBusy()).isTrue();
+    /** A command during whose building others arrive, so that they are in the next batch. */
+    private PendingCommand followedBy(Operation operation, List<PendingCommand> later) {
+        var isFirst = new AtomicBoolean(true);
+        return pending(operation, () -> {
+            if (isFirst.getAndSet(false)) {
+                later.forEach(committer::offer);
+            }
+        });
+    }
 
-        committer.commit(later.take(1), later);
+    private PendingCommand commitWhileThePenIsWritten(Operation operation) {
+        PendingCommand next = pending(operation, isNextBuilt::countDown);
+        PendingCommand pen = followedBy(CREATE_PEN, List.of(next));
+
+        Steps.commit(committer, List.of(pen));
+        Steps.until(committer, next.result()::isDone);
 
         assertThat(pen.result().isCompletedExceptionally()).isEqualTo(isWritingRefused);
         assertThat(committer.isBusy()).isFalse();
@@ -141,9 +147,7 @@ class PipelineTest {
                 .mapToObj(i -> pending(update(SHOP, "/order[id=1]/item", "\"i" + i + "\"")))
                 .toList();
 
-        orders.forEach(later::offer);
-        committer.commit(items, later);
-        committer.commit(later.take(orders.size()), later);
+        Steps.commit(committer, Stream.concat(items.stream(), orders.stream()).toList());
 
         assertThat(orders).allSatisfy(order -> assertThat(order.result()).isCompleted());
         assertThat(memory.lastIndex()).isEqualTo(1L + items.size() + orders.size());
@@ -152,11 +156,9 @@ class PipelineTest {
     @Test
     void nextBatchGrowsAsLongAsTheOneBeforeIsWritten() {
         PendingCommand last = pending(update(SHOP, "/item[name=ink]/price", "2"), isNextBuilt::countDown);
-        later.offer(pending(ORDER_PEN));
-        later.offer(last);
 
-        committer.commit(List.of(pending(CREATE_PEN)), later);
-        committer.commit(later.take(1), later);
+        committer.offer(followedBy(CREATE_PEN, List.of(followedBy(ORDER_PEN, List.of(last)))));
+        Steps.until(committer, last.result()::isDone);
 
         assertThat(last.result()).isCompleted();
         assertThat(batchSizes).containsExactly(1, 1, 2);
@@ -177,8 +179,10 @@ class PipelineTest {
         isWritingRefused = refused;
         Operation price = update(SHOP, "/item[name=pen]/price", "1");
         PendingCommand same = pending(price);
-        later.offer(pending(ORDER_PEN));
-        committer.commit(List.of(pending(price), same), later);
+        var isBuilding = new AtomicBoolean();
+        committer.offer(followedBy(price, List.of(pending(ORDER_PEN, () -> isBuilding.set(true)))));
+        committer.offer(same);
+        Steps.until(committer, isBuilding::get);
 
         committer.close(new Failure.Unavailable("the server", Duration.ofSeconds(1)).asException());
         isNextBuilt.countDown();

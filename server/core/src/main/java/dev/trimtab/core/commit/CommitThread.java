@@ -7,7 +7,6 @@ import dev.trimtab.core.store.Breakdown;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -15,31 +14,23 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The commands that wait for the committer, and the one thread that hands them to it, all that wait at a time. Thread-safe. */
-public final class CommitQueue implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(CommitQueue.class);
+/** Runs the committer on its one thread, and lets callers wait for their commands. Thread-safe. */
+public final class CommitThread implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(CommitThread.class);
     private static final Failure STOPPED = new Failure.Unavailable("the server", Duration.ofSeconds(5));
-    /** How soon the thread sees that the queue is closed; a command never waits for it. */
-    private static final Duration LOOK = Duration.ofMillis(20);
-
-    /** The same while something is built aside, which has to be taken in. */
-    private static final Duration LOOK_BUSY = Duration.ofMillis(5);
-
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
 
     private final Committer committer;
-    private final int batchMax;
     private final Duration timeout;
-    private final Arrivals queue;
+    private final CommandQueue queue;
     private final Thread thread;
     private volatile boolean closed;
     private volatile boolean isLate;
 
-    public CommitQueue(Committer committer, TransactionSettings settings) {
+    public CommitThread(Committer committer, TransactionSettings settings) {
         this.committer = committer;
-        this.batchMax = settings.batchMax();
         this.timeout = settings.commitTimeout();
-        this.queue = new Arrivals(settings.queueMax());
+        this.queue = committer.queue();
         this.thread = Thread.ofPlatform().name("trimtab-committer").unstarted(this::run);
     }
 
@@ -56,7 +47,7 @@ public final class CommitQueue implements AutoCloseable {
      * @throws FailureException with what is wrong, or in the way
      */
     public CommitResult commit(PendingCommand pending) {
-        if (closed || !queue.offer(pending)) {
+        if (closed || !committer.offer(pending)) {
             throw (closed ? STOPPED : new Failure.Throttled("too many changes are waiting", Duration.ofSeconds(1)))
                     .asException();
         }
@@ -76,31 +67,28 @@ public final class CommitQueue implements AutoCloseable {
         }
     }
 
-    /** Gives a command up that the committer does not take in time; one that it has taken is answered soon. */
+    /** Gives a command up that still waits in the queue at a timeout; one that is being built or written is answered. */
     private void awaitTurn(PendingCommand pending) {
-        try {
-            pending.result().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException _) {
-            if (queue.remove(pending)) {
-                throw PendingCommand.GIVEN_UP.asException();
+        while (!pending.result().isDone()) {
+            try {
+                pending.result().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException _) {
+                if (queue.remove(pending)) {
+                    throw PendingCommand.GIVEN_UP.asException();
+                }
+            } catch (ExecutionException _) {
+                // The caller reads the result.
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return;
             }
-        } catch (ExecutionException _) {
-            // The caller reads the result.
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 
     private void run() {
-        while (!closed || (!isLate && (!queue.isEmpty() || committer.isBusy()))) {
+        while (!closed || (!isLate && committer.isBusy())) {
             try {
-                queue.await(committer.isBusy() ? LOOK_BUSY : LOOK);
-                List<PendingCommand> batch = queue.take(batchMax);
-                if (!batch.isEmpty() || committer.isBusy()) {
-                    committer.commit(batch, queue);
-                } else {
-                    committer.followNews();
-                }
+                committer.step();
             } catch (InterruptedException e) {
                 log.atWarn().log("something interrupts the committer; it goes on");
             } catch (RuntimeException e) {
@@ -121,7 +109,7 @@ public final class CommitQueue implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        for (PendingCommand late : queue.take(Integer.MAX_VALUE)) {
+        for (PendingCommand late : queue.takeAll()) {
             late.result().completeExceptionally(STOPPED.asException());
         }
     }

@@ -3,7 +3,7 @@ package dev.trimtab.core.commit;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.ArrayList;
@@ -15,23 +15,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes candidates to the log, one batch at a time, while the next batch is built on top of them.
+ * Writes candidates to the log, one batch at a time, while the next batch is built on top of them. A large candidate is written
+ * by itself, beside the batches.
  *
- * <p>What was built on a batch can be written only if all of that batch was committed and nothing else came between: {@link #stands}
+ * <p>What was built on a batch can be written only if all of that batch was committed and nothing else came between: {@link #awaitBatch}
  * says whether it was so. Not thread-safe: the committer uses it.
  */
-final class BatchWriter {
+final class LogWriter {
     /** The share of the newest batch in an average, as its reciprocal. */
     private static final int NEWEST = 8;
 
-    private final ConfigStore store;
+    private final TransactionLog store;
     private final LogFollower log;
     private final WorkingTrees trees;
-    private final TargetLocks turns;
+    private final CommandQueue queue;
     private final Executor background;
+    private final List<Large> large = new ArrayList<>();
     private @Nullable Batch written;
     private boolean isAsExpected = true;
     private boolean isInBackground;
@@ -44,21 +47,28 @@ final class BatchWriter {
 
     private record Batch(List<Built> built, List<Reply> replies, CompletableFuture<List<CommitOutcome>> outcomes) {}
 
+    /** Nothing is built on a large candidate, since its targets are locked. */
+    private record Large(Batch batch, Runnable onSettled) {}
+
     /**
      * Writes nothing yet.
      *
-     * @param turns gets the commands that have to be built again
+     * @param queue gets the commands that have to be built again, and is woken when something is written
      */
-    BatchWriter(ConfigStore store, LogFollower log, WorkingTrees trees, TargetLocks turns, Executor background) {
+    LogWriter(TransactionLog store, LogFollower log, WorkingTrees trees, CommandQueue queue, Executor background) {
         this.store = store;
         this.log = log;
         this.trees = trees;
-        this.turns = turns;
+        this.queue = queue;
         this.background = background;
     }
 
     boolean isBusy() {
-        return written != null;
+        return written != null || !large.isEmpty();
+    }
+
+    boolean isWritingBatch() {
+        return written != null && !written.outcomes().isDone();
     }
 
     /** Whether the same request is being written. */
@@ -71,13 +81,35 @@ final class BatchWriter {
     void follow() {
         if (!log.follow()) {
             isAsExpected = false;
-            stands();
+            awaitBatch();
         }
     }
 
-    /** Is done when nothing is being written. */
-    CompletableFuture<?> writing() {
-        return written == null ? CompletableFuture.completedFuture(null) : written.outcomes();
+    /** Does nothing if no batch is being written. */
+    void whenBatchIsWritten(Runnable action) {
+        if (written != null) {
+            var _ = written.outcomes().whenComplete((_, _) -> action.run());
+        }
+    }
+
+    /** Begins to write a large candidate, which the store takes in parts while batches go on. */
+    void writeLarge(Built built, Runnable onSettled) {
+        log.expect(List.of(built));
+        var outcomes = begin(() -> store.commit(List.of(built.proposal())), background);
+        var _ = outcomes.whenComplete((_, _) -> queue.wakeUp());
+        large.add(new Large(new Batch(List.of(built), List.of(), outcomes), onSettled));
+    }
+
+    /** Shows and answers the large candidates that are written; called while nothing is being built. */
+    void settleLarge() {
+        for (Large one : List.copyOf(large)) {
+            if (one.batch().outcomes().isDone()) {
+                awaitBatch();
+                large.remove(one);
+                settle(one.batch().built(), one.batch().outcomes());
+                one.onSettled().run();
+            }
+        }
     }
 
     /**
@@ -108,7 +140,9 @@ final class BatchWriter {
         measured++;
         log.expect(wanted);
         written = new Batch(wanted, due, commit(wanted, isInBackground ? background : Runnable::run));
-        if (!isInBackground) {
+        if (isInBackground) {
+            whenBatchIsWritten(queue::wakeUp);
+        } else {
             settle();
         }
     }
@@ -126,7 +160,7 @@ final class BatchWriter {
     }
 
     /** Begins some work, which fails if it cannot begin. */
-    static <T> CompletableFuture<T> begin(Supplier<T> work, Executor executor) {
+    private static <T> CompletableFuture<T> begin(Supplier<T> work, Executor executor) {
         try {
             return CompletableFuture.supplyAsync(work, executor);
         } catch (OutOfMemoryError e) { // the system has no thread left
@@ -162,7 +196,7 @@ final class BatchWriter {
     }
 
     /** Shows and answers the batch if it is written. */
-    void settleIfWritten() {
+    void settleBatchIfWritten() {
         if (written != null && written.outcomes().isDone()) {
             settle();
         }
@@ -173,7 +207,7 @@ final class BatchWriter {
      *
      * @return whether what is stacked now can be written; otherwise it is forgotten, and has to be built again
      */
-    boolean stands() {
+    boolean awaitBatch() {
         settle();
         boolean stands = isAsExpected;
         if (!stands) {
@@ -198,7 +232,7 @@ final class BatchWriter {
     }
 
     private void buildAgain(List<Reply> replies) {
-        turns.comeBack(replies.stream().map(Reply::pending).toList());
+        queue.putBack(replies.stream().map(Reply::pending).toList());
     }
 
     /** Returns whether all of it was committed, and nothing else came between. */
@@ -242,23 +276,26 @@ final class BatchWriter {
      * @param stopped the answer to commands that would have to be built again
      */
     void close(FailureException stopped) {
-        Batch batch = written;
-        if (batch != null) {
-            written = null;
-            var _ = batch.outcomes().whenComplete((outcomes, failure) -> {
-                if (failure == null) {
-                    for (int i = 0; i < outcomes.size(); i++) {
-                        batch.built().get(i).answer(outcomes.get(i));
-                    }
-                } else {
-                    batch.built().forEach(one -> one.fail(failure));
+        Stream.concat(Stream.ofNullable(written), large.stream().map(Large::batch))
+                .forEach(batch -> answerLater(batch, stopped));
+        written = null;
+        large.clear();
+    }
+
+    private static void answerLater(Batch batch, FailureException stopped) {
+        var _ = batch.outcomes().whenComplete((outcomes, failure) -> {
+            if (failure == null) {
+                for (int i = 0; i < outcomes.size(); i++) {
+                    batch.built().get(i).answer(outcomes.get(i));
                 }
-                if (failure == null && areCommitted(outcomes)) {
-                    batch.replies().forEach(Reply::give);
-                } else {
-                    batch.replies().forEach(reply -> reply.pending().result().completeExceptionally(stopped));
-                }
-            });
-        }
+            } else {
+                batch.built().forEach(one -> one.fail(failure));
+            }
+            if (failure == null && areCommitted(outcomes)) {
+                batch.replies().forEach(Reply::give);
+            } else {
+                batch.replies().forEach(reply -> reply.pending().result().completeExceptionally(stopped));
+            }
+        });
     }
 }

@@ -1,0 +1,39 @@
+package dev.trimtab.core.commit;
+
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.WorkingTree;
+import dev.trimtab.core.candidate.WorkingTrees;
+import dev.trimtab.model.TargetId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/**
+ * A command that its thread goes on building after its batch has ended. Source: ADR 16.
+ *
+ * @param bases of the targets that are locked for it
+ * @param thread ends the work when it is cancelled
+ * @param finished what comes of it; nothing if it was answered
+ */
+record SlowBuild(
+        PendingCommand pending,
+        Map<TargetId, WorkingTree.BaseSnapshot> bases,
+        Future<?> thread,
+        CompletableFuture<Optional<Finished>> finished) {
+
+    void cancelIfGivenUp() {
+        if (pending.isGivenUp()) {
+            thread.cancel(true);
+        }
+    }
+
+    /** Whether its targets are as they were. One that got another model has another tree, perhaps at the same revision. */
+    boolean isCurrent(WorkingTrees trees) {
+        return bases.values().stream()
+                .allMatch(base -> trees.find(base.tree().target())
+                                .filter(base.tree()::equals)
+                                .isPresent()
+                        && base.tree().committed().isSameAs(base));
+    }
+}
