@@ -74,6 +74,12 @@ export class Configurations {
     return (await this.http.get(url('/api/v1/targets/{target}/references', { target }), { path: formatPath(path), ...query }, signal)).references;
   }
 
+  /** The references from this target and from all others. */
+  async users(target: string, path: Path, query: Query = {}, signal?: AbortSignal): Promise<(Reference & { target: string })[]> {
+    const found = await this.http.get(url('/api/v1/targets/{target}/references', { target }), { path: formatPath(path), ...query }, signal);
+    return [...found.references.map(reference => ({ ...reference, target })), ...(found['other-targets'] ?? [])];
+  }
+
   /** Values that a leaf may get. */
   async picks(target: string, path: Path, prefix: string, query: Query = {}, signal?: AbortSignal): Promise<Pick[]> {
     return (await this.http.get(url('/api/v1/targets/{target}/pick-list', { target }), { path: formatPath(path), prefix, limit: 50, ...query }, signal)).values;

@@ -19,5 +19,5 @@ export function controlKind(schema: Schema): ControlKind {
 
 /** Whether the server knows which values there are, and they are not in the schema. */
 function isPicked(schema: Schema): boolean {
-  return !!schema['x-yang-leafref'] || !!schema['x-yang-base'] || !!schema.anyOf?.some(member => !schema.type && isPicked(member));
+  return !!schema['x-yang-leafref'] || !!schema['x-refers-to-model'] || !!schema['x-yang-base'] || !!schema.anyOf?.some(member => !schema.type && isPicked(member));
 }

@@ -58,6 +58,7 @@ export interface Schema {
   'x-yang-units'?: string;
   'x-yang-type'?: string;
   'x-yang-leafref'?: string;
+  'x-refers-to-model'?: string;
   'x-yang-bits'?: string;
   'x-yang-base'?: string[];
   'x-yang-range'?: string;

@@ -15,7 +15,7 @@ import { PlaceLink } from '../../ui/place-link';
         <h2>Used by</h2>
         <ul>
           @for (user of users(); track $index) {
-            <li><tt-place-link [target]="target()" [path]="user.object">{{ user.name }}</tt-place-link>{{ ' ' }}<span class="soft">{{ user.leaf }}</span></li>
+            <li><tt-place-link [target]="user.target" [path]="user.object">{{ user.name }}</tt-place-link>{{ ' ' }}<span class="soft">{{ user.leaf }}{{ user.target === target() ? '' : ' in ' + user.target }}</span></li>
           }
         </ul>
       </section>
@@ -33,9 +33,9 @@ export class UsedBy {
   readonly path = input.required<Path>();
   private readonly references = resource({
     params: () => ({ target: this.target(), path: this.path(), view: this.basket.view() }),
-    loader: ({ params: { target, path, view }, abortSignal }) => this.api.references(target, path, view, abortSignal),
+    loader: ({ params: { target, path, view }, abortSignal }) => this.api.users(target, path, view, abortSignal),
   });
   protected readonly users = computed(() =>
-    (this.references.hasValue() ? this.references.value() : []).map(reference => named(this.target(), parsePath(reference.path))),
+    (this.references.hasValue() ? this.references.value() : []).map(reference => ({ target: reference.target, ...named(reference.target, parsePath(reference.path)) })),
   );
 }

@@ -16,6 +16,7 @@ enum Change {
     REWRITTEN;
 
     static final Set<Change> ANY = Set.of(values());
+    static final Set<Change> OF_VALUE = Set.of(CREATED, DELETED, ALTERED);
     static final Set<Change> ADDING = Set.of(CREATED, ALTERED);
     static final Set<Change> REMOVING = Set.of(DELETED, ALTERED);
 

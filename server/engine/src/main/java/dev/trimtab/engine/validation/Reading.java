@@ -21,7 +21,7 @@ record Reading(Place place, Set<Change> breaking, @Nullable ContextLookup lookup
     }
 
     static List<Reading> of(XPath.Dependencies dependencies) {
-        return of(dependencies.places(), Change.ANY);
+        return of(dependencies.places(), dependencies.orderMatters() ? Change.ANY : Change.OF_VALUE);
     }
 
     /** What the existence of contexts depends on; one that does not exist yet is in no index, so that every one may be concerned. */

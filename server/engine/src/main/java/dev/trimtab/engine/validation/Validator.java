@@ -51,7 +51,8 @@ public final class Validator {
     }
 
     /**
-     * Checks what a change can have touched; equals {@link #validateAll} of the result if the configuration was valid before. A tree
+     * Checks what a change can have touched; equals {@link #validateAll} of the result if the configuration was valid before,
+     * except that a conflict of {@code exclusive} or {@code disjoint} is reported only at the leaves that the change concerns. A tree
      * without any content is no configuration yet: it breaks nothing, and the first change of it is checked as a whole.
      *
      * @param known the indexes of the tree before the change

@@ -45,6 +45,9 @@ public final class XPathCompiler {
         Reads reads = newReads();
         Set<Place> at = Set.of(Place.at(context));
         Typed typed = exprs.compile(source.root(), new Scope(source, module, at, at, reads));
+        if (typed.expr() instanceof Expr.OfNodes && typed.places().isEmpty()) {
+            throw new UnsupportedXPathException("it leads to no configuration node");
+        }
         return new Operand(typed.expr(), reads.toDependencies());
     }
 

@@ -74,6 +74,9 @@ class ProvisioningModelTest {
         /device-type[name=x] | {'manufacturer':'m','model':'m','interface':[{'name':'eno1'}]}
         /site[name=x] | {'organisation':'acme','block':'10.15.252.0/22','vlan':[{'name':'MGMT','id':800}]}
         /site[name=central] |
+        /device-type[name=server-1u]/description | 'the usual one'
+        /organisation[name=acme]/description | 'the owner'
+        rack[name=rack1]/description | 'by the door'
         """)
     void acceptsAtTheSameCostInALargeSiteAmongMany(String path, @Nullable String json) {
         assertThat(cost(MANY, path, json)).isLessThan(2 * cost(ONE, path, json));
