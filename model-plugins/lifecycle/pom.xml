@@ -52,6 +52,13 @@
           <include>*.yang</include>
         </includes>
       </resource>
+      <resource>
+        <directory>${project.basedir}/../../yang/constraints/1.0.0</directory>
+        <targetPath>yang/lifecycle/1.0.0</targetPath>
+        <includes>
+          <include>*.yang</include>
+        </includes>
+      </resource>
     </resources>
   </build>
 </project>

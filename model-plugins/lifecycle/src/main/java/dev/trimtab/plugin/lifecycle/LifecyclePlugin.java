@@ -31,6 +31,7 @@ public final class LifecyclePlugin implements ModelPlugin {
             "Lifecycle: which charts run on which Kubernetes clusters",
             new YangResources(LifecyclePlugin.class.getClassLoader())
                     .implemented("yang/lifecycle/1.0.0", "trimtab-lifecycle")
+                    .imported("yang/lifecycle/1.0.0", "trimtab-constraints")
                     .imported("yang/extensions/1.0.0", "trimtab-extensions")
                     .imported("META-INF/yang", "ietf-yang-types@2013-07-15")
                     .sources());
