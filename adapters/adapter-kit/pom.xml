@@ -15,6 +15,7 @@
   <properties>
     <!-- Tests read it, so they run again when it changes. -->
     <maven.build.cache.input.1>../../docs/how-to/add-an-adapter.md</maven.build.cache.input.1>
+    <maven.build.cache.input.2>../../examples/adapter/src</maven.build.cache.input.2>
   </properties>
 
   <dependencies>

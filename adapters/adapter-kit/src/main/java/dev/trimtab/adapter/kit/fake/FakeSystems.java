@@ -168,8 +168,8 @@ public final class FakeSystems implements SystemClient {
     }
 
     private Map<ObjectKey, JsonNode> held(Collection<ObjectKey> keys) {
-        Map<ObjectKey, JsonNode> held = new TreeMap<>(objects);
-        held.keySet().retainAll(keys);
+        Map<ObjectKey, JsonNode> held = new TreeMap<>();
+        keys.stream().filter(objects::containsKey).forEach(key -> held.put(key, objects.get(key)));
         return held;
     }
 

@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.TransactionInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -62,7 +63,7 @@ record Goal(
             WantedObject old = before.get(i);
             WantedObject now = after.get(j);
             int order = old == now ? 0 : CREATION.compare(old, now);
-            if (order != 0 || !old.equals(now)) {
+            if (order != 0 || !Objects.equals(old, now)) {
                 into.add(order < 0 ? old.key() : now.key());
             }
             i += order <= 0 ? 1 : 0;

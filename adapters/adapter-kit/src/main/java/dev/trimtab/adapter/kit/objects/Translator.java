@@ -116,7 +116,7 @@ final class Translator {
         List<JsonNode> nodesNow = new ArrayList<>(wanted.size());
         for (ConfigNode node : wanted) {
             int position = positions.of(node.json());
-            Part part = position >= 0 && parts.get(position).path.equals(node.path())
+            Part part = position >= 0 && Objects.equals(parts.get(position).path, node.path())
                     ? parts.get(position)
                     : byPath.get(node.path());
             if (part == null || !part.json.equals(node.json()) || !part.reads.areStillTrueOf(root)) {

@@ -10,7 +10,6 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangResources;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Set;
 
 /** Serves the model {@code hosts} 1.0.0 in front of name servers. */
@@ -23,11 +22,6 @@ final class HostsAdapter {
                     .sources());
 
     private HostsAdapter() {}
-
-    public static void main(String[] args) throws IOException, InterruptedException {
-        start(AdapterSettings.of("127.0.0.1", 9500, Path.of(args[0])), new HostsClient())
-                .awaitTermination();
-    }
 
     static AdapterServer start(AdapterSettings settings, SystemClient client) throws IOException {
         var backend = new ObjectsBackend(

@@ -121,14 +121,15 @@ class HostsAdapterTest {
     void theHowToShowsThisCode() throws IOException {
         String howTo = Files.readString(Path.of("../../docs/how-to/add-an-adapter.md"));
         var code = new StringBuilder();
-        for (String file : new String[] {"HostsTranslation", "HostsClient", "HostsAdapter"}) {
-            code.append(Files.readString(Path.of("src/test/java/dev/trimtab/adapter/kit/example", file + ".java")));
+        for (String file : new String[] {"HostsTranslation", "HostsClient", "HostsAdapter", "HostsModel"}) {
+            code.append(Files.readString(
+                    Path.of("../../examples/adapter/src/main/java/com/example/hosts", file + ".java")));
         }
 
         var blocks = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(howTo);
 
         assertThat(blocks.results().map(block -> block.group(1)))
-                .hasSize(3)
+                .hasSize(4)
                 .allSatisfy(block -> assertThat(code.toString()).contains(block));
     }
 
