@@ -3,6 +3,7 @@ package dev.trimtab.cli.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.text.ChangeText;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
 
@@ -15,12 +16,21 @@ public final class ChangePrinter {
     }
 
     public List<String> wouldChange(JsonNode change) {
-        List<String> lines = difference(change.path("targets"));
+        List<String> lines = plan(change);
         return ChangeText.withAllocated(lines.isEmpty() ? List.of("nothing to change") : lines, change);
     }
 
     public List<String> difference(JsonNode targets) {
         return ChangeText.difference(targets).stream().map(this::coloured).toList();
+    }
+
+    /** The difference of a dry run, and then what its adapters would do. */
+    List<String> plan(JsonNode change) {
+        return Stream.concat(
+                        ChangeText.difference(change.path("targets")).stream(),
+                        ChangeText.previews(change.path("previews")).stream())
+                .map(this::coloured)
+                .toList();
     }
 
     public List<String> edits(JsonNode edits) {

@@ -64,7 +64,7 @@ public final class PlannedChange {
             return output.printPlan(plan);
         }
         if (output.forPeople()) {
-            printer.difference(plan.path("targets")).forEach(terminal.out()::println);
+            printer.plan(plan).forEach(terminal.out()::println);
         }
         if (!yes && !terminal.agrees("Make this change?")) {
             terminal.err().println("trimtab: nothing was changed");

@@ -82,6 +82,25 @@ public final class ChangeText {
         return lines;
     }
 
+    /** What adapters would do, each under the names of its target and system. */
+    public static List<Line> previews(JsonNode previews) {
+        List<Line> lines = new ArrayList<>();
+        for (JsonNode preview : previews) {
+            String place = Plain.of(preview.path(preview.path("system").asText().isEmpty() ? "backend" : "system"));
+            String outcome = switch (preview.path("outcome").asText()) {
+                case "change" -> " would get:";
+                case "refused" -> " would refuse it:";
+                default -> " gives no preview:";
+            };
+            lines.add(new Line(Kind.OTHER, Plain.of(preview.path("target")) + ": " + place + outcome));
+            preview.path("text").asText().lines().forEach(line -> {
+                Kind kind = line.startsWith("-") ? Kind.REMOVED : line.startsWith("+") ? Kind.ADDED : Kind.OTHER;
+                lines.add(new Line(kind, "    " + Plain.safe(line)));
+            });
+        }
+        return lines;
+    }
+
     /** The leaves that go, with a minus, and those that come, with a plus. */
     public static List<Line> edits(JsonNode edits) {
         List<Line> lines = new ArrayList<>();

@@ -22,6 +22,19 @@ class ChangeTextTest {
     }
 
     @Test
+    void previewsAreIndentedUnderTheirSystemsWithoutControlCharacters() {
+        assertThat(ChangeText.previews(Json.parse("""
+                        [{"target": "a", "backend": "default", "system": "git:/r#main", "outcome": "change", "text": "-x\\n+\\u001by\\n"},
+                         {"target": "a", "backend": "core", "system": "", "outcome": "unknown", "text": "it is behind"}]""")))
+                .containsExactly(
+                        new Line(Kind.OTHER, "a: git:/r#main would get:"),
+                        new Line(Kind.REMOVED, "    -x"),
+                        new Line(Kind.ADDED, "    +\\u001by"),
+                        new Line(Kind.OTHER, "a: core gives no preview:"),
+                        new Line(Kind.OTHER, "    it is behind"));
+    }
+
+    @Test
     void changeOfNothingIsToldAsThat() {
         assertThat(ChangeText.committed(Json.parse("{\"changed\": false, \"targets\": []}")))
                 .containsExactly("nothing to change");

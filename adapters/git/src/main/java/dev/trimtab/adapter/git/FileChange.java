@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before null if the file is created
  * @param after null if it is deleted
+ * @param isShared whether others edit it too; a diff then has no context lines, which could be their secrets
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record FileChange(String path, byte @Nullable [] before, byte @Nullable [] after) {
+record FileChange(String path, byte @Nullable [] before, byte @Nullable [] after, boolean isShared) {
     boolean isEmpty() {
         return Arrays.equals(before, after);
     }
@@ -28,6 +29,7 @@ record FileChange(String path, byte @Nullable [] before, byte @Nullable [] after
         var now = new RawText(after == null ? new byte[0] : after);
         var hunks = new ByteArrayOutputStream();
         try (var formatter = new DiffFormatter(hunks)) {
+            formatter.setContext(isShared ? 0 : 3);
             formatter.format(new HistogramDiff().diff(RawTextComparator.DEFAULT, old, now), old, now);
         }
         return "--- " + (before == null ? "/dev/null" : "a/" + path) + "\n+++ "

@@ -217,12 +217,24 @@ public final class GitClient implements SystemClient {
         Map<String, FileChange> changes = new LinkedHashMap<>();
         for (ObjectKey key : deletes) {
             byte[] before = files.read(key.name()).orElse(null);
-            changes.put(key.name(), new FileChange(key.name(), before, before == null ? null : without(key, before)));
+            changes.put(
+                    key.name(),
+                    new FileChange(
+                            key.name(),
+                            before,
+                            before == null ? null : without(key, before),
+                            key.kind().equals(PART)));
         }
         for (WantedObject object : puts) {
             String path = object.key().name();
             byte[] before = files.read(path).orElse(null);
-            changes.put(path, new FileChange(path, before, with(object, before)));
+            changes.put(
+                    path,
+                    new FileChange(
+                            path,
+                            before,
+                            with(object, before),
+                            object.key().kind().equals(PART)));
         }
         return changes.values().stream().filter(change -> !change.isEmpty()).toList();
     }

@@ -100,6 +100,11 @@ class GitClientTest {
                         client.part("vars", Path.ROOT, TextNode.valueOf("b")).body(), held))
                 .isFalse();
 
+        assertThat(client.preview(client.endpoint(), List.of(), List.of(part.key())))
+                .get()
+                .asString()
+                .contains("-ours=a")
+                .doesNotContain("theirs");
         client.delete(part.key());
         assertThat(origin.files()).containsEntry("vars", "theirs=1\n");
     }

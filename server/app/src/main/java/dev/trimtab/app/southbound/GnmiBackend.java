@@ -1,6 +1,7 @@
 package dev.trimtab.app.southbound;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.codec.SetExtension;
@@ -13,6 +14,7 @@ import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
+import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.Notification;
@@ -25,12 +27,15 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.PreviewRequest;
 import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
+import dev.trimtab.proto.v1.Transaction;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -48,11 +53,15 @@ final class GnmiBackend implements Backend {
     private static final Metadata.Key<String> REFUSAL =
             Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
 
+    /** Somebody waits for a dry run, and it is of use without a preview. */
+    private static final Duration PREVIEW_TIMEOUT = Duration.ofSeconds(5);
+
     private final TargetId target;
     private final GnmiConnection connection;
     private final Duration timeout;
     private final long messageBytesMax;
     private volatile long sessionWithoutArbitration = -1;
+    private volatile Features features = Features.NONE;
     private @Nullable Capabilities capabilities;
 
     /** What the backend said in one session: its modules, or why it does not tell them. */
@@ -166,6 +175,18 @@ final class GnmiBackend implements Backend {
             reminder.earlier().forEach(back -> message.addEarlier(operations(back)));
             request.addExtension(SetExtension.of(message.build()));
         }
+        BackendChange.Origin origin = change.origin();
+        if (origin != null) {
+            Instant time = origin.time();
+            request.addExtension(SetExtension.of(Transaction.newBuilder()
+                    .setNumber(origin.transaction())
+                    .setAuthor(origin.author())
+                    .setComment(origin.comment())
+                    .setTime(Timestamp.newBuilder()
+                            .setSeconds(time.getEpochSecond())
+                            .setNanos(time.getNano()))
+                    .build()));
+        }
         if (withTerm) {
             request.addExtension(Extension.newBuilder()
                     .setMasterArbitration(MasterArbitration.newBuilder()
@@ -264,13 +285,40 @@ final class GnmiBackend implements Backend {
 
     private List<Module> askForModules() throws BackendRefusedException, BackendUnavailableException {
         try {
-            return gNMIGrpc
-                    .newBlockingStub(connection.channel())
+            CapabilityResponse answer = gNMIGrpc.newBlockingStub(connection.channel())
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .capabilities(CapabilityRequest.getDefaultInstance())
-                    .getSupportedModelsList()
-                    .stream()
+                    .capabilities(CapabilityRequest.getDefaultInstance());
+            features = SetExtension.features(answer.getExtensionList())
+                    .map(told -> new Features(told.getEachTransaction(), told.getPreview()))
+                    .orElse(Features.NONE);
+            return answer.getSupportedModelsList().stream()
                     .map(model -> new Module(model.getName(), model.getVersion()))
+                    .toList();
+        } catch (StatusRuntimeException e) {
+            throw translated(e);
+        }
+    }
+
+    @Override
+    public Features features() {
+        return features;
+    }
+
+    @Override
+    public List<SystemPreview> preview(BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        SetRequest set = request(change, false);
+        try {
+            var answer = gNMIGrpc.newBlockingStub(connection.channel())
+                    .withDeadlineAfter(PREVIEW_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .get(GetRequest.newBuilder()
+                            .setPrefix(set.getPrefix())
+                            .addExtension(SetExtension.of(
+                                    PreviewRequest.newBuilder().setSet(set).build()))
+                            .build());
+            return SetExtension.previewResponse(answer.getExtensionList()).stream()
+                    .flatMap(preview -> preview.getSystemsList().stream())
+                    .map(system -> new SystemPreview(system.getName(), system.getText(), system.getRefused()))
                     .toList();
         } catch (StatusRuntimeException e) {
             throw translated(e);

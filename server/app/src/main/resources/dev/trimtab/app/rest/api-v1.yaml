@@ -2228,6 +2228,7 @@ components:
               message: {type: string}
               error-app-tag: {type: string}
         conflicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetConflict'}}
+        previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: 'What adapters would do, as in a dry run; left out where none tells.'}
         valid: {type: boolean, description: Whether there are no violations.}
     ChangeSetConflict:
       type: object

@@ -24,6 +24,7 @@ import dev.trimtab.core.southbound.state.Observation;
 import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.core.southbound.state.TargetState;
 import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.Targets;
@@ -31,6 +32,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
@@ -44,6 +46,7 @@ final class BackendController implements Controller {
     private final Backlog backlog = new Backlog();
     private final LateSets lateSets;
     private volatile @Nullable DriftWatch watch;
+    private volatile @Nullable Previewer previewer;
 
     /** What the controllers of all backends share. */
     record Shared(
@@ -53,6 +56,7 @@ final class BackendController implements Controller {
             Holdings holdings,
             Results results,
             Releases releases,
+            LongFunction<Optional<CommittedTransaction>> log,
             InitialSync initialSync,
             Adoption adoption,
             Supervisor supervisor,
@@ -86,6 +90,11 @@ final class BackendController implements Controller {
 
     Optional<List<Remark>> remarks() {
         return accounting.all();
+    }
+
+    /** Empty unless it runs an adapter that gives previews. */
+    Optional<Previewer> previewer() {
+        return Optional.ofNullable(previewer).filter(Previewer::isOffered);
     }
 
     /** Empty until it runs. */
@@ -139,10 +148,12 @@ final class BackendController implements Controller {
                 report,
                 accounting,
                 shared.releases(),
+                shared.log(),
                 shared.clock());
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption());
         watch = drift;
+        previewer = new Previewer(id.name(), backend, held);
         Supervised driftCheck = shared.supervisor().start(drift);
         Runnable onApplied = () -> {
             supervision.succeeded();
@@ -155,6 +166,7 @@ final class BackendController implements Controller {
             driftCheck.cancel();
             drift.end();
             watch = null;
+            previewer = null;
         }
     }
 

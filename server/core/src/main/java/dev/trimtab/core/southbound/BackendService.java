@@ -4,6 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
@@ -11,6 +12,7 @@ import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
@@ -87,6 +89,19 @@ public final class BackendService {
      * @param isCut whether there are more differences than are listed
      */
     public record VisibleDrift(Instant checked, List<Edit> edits, boolean isCut) {}
+
+    /**
+     * What a target's adapters would do for the change of a dry run. Nothing unless the principal may read the whole target: a preview
+     * cannot be cut by paths.
+     */
+    public List<BackendPreview> previews(Principal principal, TargetId target, TargetChange change) {
+        boolean seesAll = backends.drives(target)
+                && reads.find(principal, Action.READ, target)
+                        .filter(visible -> visible.visibility().equals(Visibility.ALL)
+                                || visible.visibility().equals(Visibility.MASKED))
+                        .isPresent();
+        return seesAll && !change.edits().isEmpty() ? backends.previews(target, change) : List.of();
+    }
 
     /** Compares now; empty where that is not possible. */
     public Optional<VisibleDrift> drift(Principal principal, TargetId target) {

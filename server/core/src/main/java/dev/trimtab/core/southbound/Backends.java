@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.southbound.backend.Remark;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
@@ -45,6 +46,11 @@ public interface Backends {
      */
     List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait)
             throws InterruptedException;
+
+    /** What the target's adapters would do for the change of a dry run. Only for somebody who may read all of the target. */
+    default List<BackendPreview> previews(TargetId target, TargetChange change) {
+        return List.of();
+    }
 
     /** How a transaction stands at each backend of a target; nothing for a target that has no named backend. */
     default List<Standing> standings(long index, TargetId target, Revision revision) {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
@@ -17,6 +18,7 @@ import dev.trimtab.core.southbound.reconcile.Results;
 import dev.trimtab.core.southbound.state.InitialSync;
 import dev.trimtab.core.southbound.state.StateReports;
 import dev.trimtab.core.southbound.state.TargetState;
+import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** Has one {@link BackendController} for each backend of each target, and hands it the target's changes. Thread-safe. */
@@ -57,6 +60,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final StateReports reports;
     private final Holdings holdings;
     private final Releases releases;
+    private final LongFunction<Optional<CommittedTransaction>> log;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
     private volatile Adoption adoption = (target, _, _) -> {
@@ -92,6 +96,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.results = new Results(store, outcomes);
         this.reports = new StateReports(targets, clock);
         this.holdings = new Holdings(store, targets);
+        this.log = store::transaction;
         this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
     }
 
@@ -206,6 +211,15 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
+    public List<BackendPreview> previews(TargetId target, TargetChange change) {
+        return targets.find(target).filter(view -> view.model().id().equals(change.model())).stream()
+                .flatMap(view -> backends(target).stream()
+                        .flatMap(backend -> backend.previewer().stream())
+                        .flatMap(previewer -> previewer.of(change, view.model().root()).stream()))
+                .toList();
+    }
+
+    @Override
     public boolean drives(TargetId target) {
         return !targets.backends(target).isEmpty();
     }
@@ -272,6 +286,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 holdings,
                 results,
                 releases,
+                log,
                 initialSync,
                 (target, present, operations) -> adoption.commit(target, present, operations),
                 supervisor,

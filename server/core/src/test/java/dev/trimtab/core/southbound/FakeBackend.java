@@ -62,6 +62,8 @@ final class FakeBackend implements Backend {
     /** Whether a read ends with an error that no caller expects. */
     volatile boolean overflows;
 
+    volatile Features features = Features.NONE;
+
     private volatile boolean concealed;
     private volatile boolean denies;
     private volatile boolean starting;
@@ -359,5 +361,16 @@ final class FakeBackend implements Backend {
     @Override
     public synchronized void close() {
         closed = true;
+    }
+
+    @Override
+    public Features features() {
+        return features;
+    }
+
+    @Override
+    public List<SystemPreview> preview(BackendChange change) {
+        return List.of(new SystemPreview(
+                "till", change.replacements().getFirst().path().toString(), false));
     }
 }

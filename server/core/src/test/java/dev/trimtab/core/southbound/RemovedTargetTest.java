@@ -81,6 +81,7 @@ class RemovedTargetTest {
                     report,
                     new Accounting(report),
                     releases,
+                    server.store()::transaction,
                     Clock.systemUTC());
             backlog.signal();
 

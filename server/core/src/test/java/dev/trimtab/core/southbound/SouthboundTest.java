@@ -29,10 +29,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +97,30 @@ class SouthboundTest {
         assertThat(backend().root()).isEqualTo(intended());
         await().untilAsserted(() -> assertThat(state("applied-revision")).isEqualTo("\"3\""));
         await().untilAsserted(() -> assertThat(state("intended-revision")).isEqualTo("\"3\""));
+    }
+
+    @Test
+    void backendThatAsksGetsWaitingTransactionsOneByOneAndARefusedOneWithTheNext() throws InterruptedException {
+        backend().features = new Backend.Features(true, false);
+        applied(update("/item[name=pen]/price", "1"));
+        backend().connect(0);
+        await().until(() -> "\"unreachable\"".equals(state("sync")));
+        int before = backend().changes().size();
+        List<Long> waiting = Stream.of("2", "3", "4")
+                .map(price ->
+                        server.commit(update("/item[name=pen]/price", price)).index())
+                .toList();
+        await().until(() -> "\"4\"".equals(state("intended-revision")));
+        backend().failNext(new BackendRefusedException("too cheap"));
+
+        backend().connect(2);
+
+        await().until(() -> "\"4\"".equals(state("applied-revision")));
+        assertThat(backend().changes().stream()
+                        .skip(before)
+                        .map(change -> Objects.requireNonNull(change.origin()).transaction()))
+                .containsExactlyElementsOf(waiting);
+        assertThat(backend().root()).isEqualTo(intended());
     }
 
     @Test

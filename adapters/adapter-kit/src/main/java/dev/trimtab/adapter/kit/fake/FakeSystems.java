@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -27,7 +26,7 @@ import java.util.TreeMap;
  */
 public final class FakeSystems implements SystemClient {
     private final List<ObjectKind> kinds;
-    private final SortedMap<ObjectKey, JsonNode> objects = new TreeMap<>();
+    private final Map<ObjectKey, JsonNode> objects = new TreeMap<>();
     private final Map<URI, Trouble> troubles = new HashMap<>();
     private final Map<ObjectKey, String> refused = new HashMap<>();
     private final Set<ObjectKey> heldUp = new HashSet<>();

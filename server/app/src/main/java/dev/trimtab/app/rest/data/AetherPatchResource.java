@@ -60,7 +60,7 @@ public final class AetherPatchResource {
                 .toList();
         var request = new Changes.Request(principal, operations, Map.of(), options);
         patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request));
-        changes.answer(ctx, changes.commit(request), options, 200);
+        changes.answer(ctx, principal, changes.commit(request), options, 200);
     }
 
     /** What is wrong with identifiers is told with everything else that is wrong, which a dry run finds. */

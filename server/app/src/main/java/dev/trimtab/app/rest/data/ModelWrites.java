@@ -163,7 +163,7 @@ public final class ModelWrites {
                     .filter(tag -> !tag.equals(ctx.header(TagList.IF_NONE_MATCH))) // Javalin would answer with 304
                     .ifPresent(tag -> ctx.header("ETag", tag));
         }
-        changes.answer(ctx, result, options, isNew && !options.dryRun() ? 201 : 200);
+        changes.answer(ctx, principal, result, options, isNew && !options.dryRun() ? 201 : 200);
     }
 
     /** Whether nothing stood at {@code path} before. */

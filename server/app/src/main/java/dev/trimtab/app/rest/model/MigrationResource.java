@@ -58,7 +58,7 @@ public final class MigrationResource {
             List<Operation> operations = wanted.targets().stream()
                     .map(target -> TargetOperations.migrate(target, wanted.version()))
                     .toList();
-            changes.answer(ctx, commit(principal, operations, options), options, 200);
+            changes.answer(ctx, principal, commit(principal, operations, options), options, 200);
         }
     }
 

@@ -61,7 +61,7 @@ public final class ModelEntryResource {
         WriteOptions options = WriteOptions.of(ctx, settings);
         CommitResult result = changes.commit(new Changes.Request(principal, List.of(operation), Map.of(), options));
         boolean isNew = !options.dryRun() && ModelWrites.isNew(result.targets().get(TargetId.SYSTEM), operation.path());
-        changes.answer(ctx, result, options, isNew ? 201 : 200);
+        changes.answer(ctx, principal, result, options, isNew ? 201 : 200);
     }
 
     private static ModelId id(Context ctx) {

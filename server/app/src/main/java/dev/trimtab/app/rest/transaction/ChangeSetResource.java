@@ -1,6 +1,7 @@
 package dev.trimtab.app.rest.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.http.Media;
 import dev.trimtab.app.rest.http.Problem;
@@ -15,6 +16,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.changeset.ConflictsException;
+import dev.trimtab.core.changeset.Review;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.engine.failure.Failure;
@@ -111,7 +113,12 @@ public final class ChangeSetResource {
 
     public void review(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        answer(ctx, ChangeSetJson.review(sets.review(principal, id(ctx))));
+        Review review = sets.review(principal, id(ctx));
+        ObjectNode body = ChangeSetJson.review(review);
+        if (review.mistakes().isEmpty()) {
+            changes.addPreviews(principal, review.preview().changes(), body);
+        }
+        answer(ctx, body);
     }
 
     public void commit(Context ctx, Principal principal) {
@@ -126,7 +133,7 @@ public final class ChangeSetResource {
                 options.abandoned());
         CommitResult result =
                 commit(principal, id(ctx), commit, made -> changes.undoneIfRefused(principal, made, options));
-        changes.answerWithTransaction(ctx, result, options);
+        changes.answerWithTransaction(ctx, principal, result, options);
     }
 
     private CommitResult commit(

@@ -13,6 +13,8 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.southbound.BackendPreview;
 import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.Revision;
@@ -20,6 +22,7 @@ import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -70,7 +73,10 @@ public final class Changes {
     public void takeOver(Context ctx, Principal principal, BackendService.Takeover change, WriteOptions given) {
         WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
         answerWithTransaction(
-                ctx, commit(new Request(principal, change.operations(), change.expected(), options)), options);
+                ctx,
+                principal,
+                commit(new Request(principal, change.operations(), change.expected(), options)),
+                options);
     }
 
     /** Whether the request's idempotency key has led to a transaction already. */
@@ -98,12 +104,12 @@ public final class Changes {
     }
 
     /** {@link #answer} to a request for a transaction, which is what it creates. */
-    public void answerWithTransaction(Context ctx, CommitResult result, WriteOptions options) {
+    public void answerWithTransaction(Context ctx, Principal principal, CommitResult result, WriteOptions options) {
         boolean isNew = result.index() > 0;
         if (isNew) {
             ctx.header("Location", TransactionResource.url(result.index()));
         }
-        answer(ctx, result, options, isNew ? 201 : 200);
+        answer(ctx, principal, result, options, isNew ? 201 : 200);
     }
 
     /**
@@ -111,7 +117,7 @@ public final class Changes {
      *
      * @param status what a change that came through is answered with
      */
-    public void answer(Context ctx, CommitResult result, WriteOptions options, int status) {
+    public void answer(Context ctx, Principal principal, CommitResult result, WriteOptions options, int status) {
         if (result.index() > 0) {
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
         }
@@ -123,7 +129,26 @@ public final class Changes {
         if (pending) {
             ctx.header("Location", TransactionResource.url(result.index()));
         }
-        ctx.status(pending ? 202 : status).contentType(Media.JSON.type()).result(Json.bytes(body(result, targets)));
+        ObjectNode body = body(result, targets);
+        if (options.dryRun()) {
+            addPreviews(principal, result.targets(), body);
+        }
+        ctx.status(pending ? 202 : status).contentType(Media.JSON.type()).result(Json.bytes(body));
+    }
+
+    /** Adds what the adapters would do for changes that are not committed, if they tell. */
+    void addPreviews(Principal principal, Map<TargetId, TargetChange> changes, ObjectNode body) {
+        new TreeMap<>(changes).forEach((target, change) -> {
+            for (BackendPreview preview : services.backendService().previews(principal, target, change)) {
+                body.withArrayProperty("previews")
+                        .addObject()
+                        .put("target", target.value())
+                        .put("backend", preview.backend())
+                        .put("system", preview.system())
+                        .put("outcome", preview.outcome().name().toLowerCase(Locale.ROOT))
+                        .put("text", preview.text());
+            }
+        });
     }
 
     private List<TargetResult> await(Context ctx, CommitResult result, Duration wait, WriteOptions options) {

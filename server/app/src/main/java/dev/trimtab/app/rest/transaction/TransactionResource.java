@@ -47,7 +47,7 @@ public final class TransactionResource {
     /** Undoes a transaction with another one: POST of {@code /api/v1/transactions/{index}/rollback}. */
     public void rollBack(Context ctx, Principal principal) {
         WriteOptions options = WriteOptions.of(ctx, settings);
-        changes.answer(ctx, changes.rollBack(principal, index(ctx), options), options, 200);
+        changes.answer(ctx, principal, changes.rollBack(principal, index(ctx), options), options, 200);
     }
 
     private static long index(Context ctx) {

@@ -50,7 +50,7 @@ public final class TransactionWrites {
         if (options.comment().isEmpty()) {
             options = options.commented(request.comment());
         }
-        changes.answerWithTransaction(ctx, commit(principal, drafts, request, options), options);
+        changes.answerWithTransaction(ctx, principal, commit(principal, drafts, request, options), options);
     }
 
     /** The operations of the change set that the request is tried on; none for a request about the present configuration. */

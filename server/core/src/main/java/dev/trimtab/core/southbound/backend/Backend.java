@@ -57,6 +57,29 @@ public interface Backend extends AutoCloseable {
      */
     default void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {}
 
+    /** What an adapter asks for and offers. */
+    record Features(boolean wantsEachTransaction, boolean hasPreview) {
+        public static final Features NONE = new Features(false, false);
+    }
+
+    /** What the backend said when it told its {@link #modules} last. Answers at once. */
+    default Features features() {
+        return Features.NONE;
+    }
+
+    /**
+     * What a change would do at one system behind an adapter.
+     *
+     * @param isRefusal whether the text says why the system cannot take the change
+     */
+    record SystemPreview(String system, String text, boolean isRefusal) {}
+
+    /** What a change would do after the one that the backend confirmed last. Has no side effects; may be asked from any thread. */
+    default List<SystemPreview> preview(BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        return List.of();
+    }
+
     /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */
     record Module(String name, String version) {}
 

@@ -1,6 +1,7 @@
 package dev.trimtab.core.southbound.backend;
 
 import dev.trimtab.model.Path;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,13 +10,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param term fencing number of the server that sends it; a backend refuses a lower one than it has seen
  * @param reminder null unless the backend is an adapter that is this server's alone
+ * @param origin null unless the backend asks for each transaction
  */
 public record BackendChange(
         long term,
         List<Path> deletes,
         List<Replacement> replacements,
         List<Update> updates,
-        @Nullable Reminder reminder) {
+        @Nullable Reminder reminder,
+        @Nullable Origin origin) {
+
+    /** The transaction that led to a change. */
+    public record Origin(long transaction, String author, String comment, Instant time) {}
 
     /**
      * What an adapter needs to know if it has lost its files. Source: ADR 37.
@@ -47,11 +53,15 @@ public record BackendChange(
 
     /** A change without a reminder. */
     public BackendChange(long term, List<Path> deletes, List<Replacement> replacements, List<Update> updates) {
-        this(term, deletes, replacements, updates, null);
+        this(term, deletes, replacements, updates, null, null);
     }
 
     public BackendChange with(Reminder other) {
-        return new BackendChange(term, deletes, replacements, updates, other);
+        return new BackendChange(term, deletes, replacements, updates, other, origin);
+    }
+
+    public BackendChange with(Origin other) {
+        return new BackendChange(term, deletes, replacements, updates, reminder, other);
     }
 
     public boolean isEmpty() {

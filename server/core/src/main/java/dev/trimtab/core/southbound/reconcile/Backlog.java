@@ -9,7 +9,11 @@ import dev.trimtab.model.Revision;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,10 @@ public final class Backlog {
     private static final int CHANGES_MAX = 1000;
 
     private final List<Step> steps = new ArrayList<>();
+    /** The configurations after the steps, for a backend that gets each transaction. A few are kept until that is known. */
+    private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
+
+    private int snapshotsMax = 8;
     /** Where the steps lead; null while there are none. */
     private @Nullable TargetSnapshot newest;
     /** Revision of the newest change whose paths were forgotten or missed; null while there is none. */
@@ -54,7 +62,18 @@ public final class Backlog {
      * @param incomplete whether there were changes whose paths are not known
      * @param whole whether the backend is to get the whole configuration
      */
-    record Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole) {}
+    record Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole) {
+        /** Without the steps that come after a configuration. */
+        Waiting upTo(TargetSnapshot last) {
+            return new Waiting(
+                    steps.stream()
+                            .filter(step -> step.revision().compareTo(last.revision()) <= 0)
+                            .toList(),
+                    last,
+                    incomplete,
+                    whole);
+        }
+    }
 
     /**
      * The revisions of which something is known to be left at {@code sent}: later changes did not overwrite all of them. Of what came before
@@ -81,10 +100,26 @@ public final class Backlog {
         if (steps.size() < CHANGES_MAX) {
             List<Path> touched = change.edits().stream().map(Edit::path).toList();
             steps.add(new Step(newest.revision(), change.transaction(), touched));
+            if (snapshots.size() < snapshotsMax) {
+                snapshots.put(newest.revision(), newest);
+            }
         } else {
             forgotten = newest.revision();
         }
         signal();
+    }
+
+    /** Says whether the backend gets each transaction by itself. */
+    synchronized void keepSnapshots(boolean isWanted) {
+        snapshotsMax = isWanted ? CHANGES_MAX : 0;
+        if (!isWanted) {
+            snapshots.clear();
+        }
+    }
+
+    /** The configuration after the first step that leads to {@code least} or beyond, if it is kept. */
+    synchronized Optional<TargetSnapshot> first(Revision least) {
+        return Optional.ofNullable(snapshots.ceilingEntry(least)).map(Map.Entry::getValue);
     }
 
     /** Nobody has told what changed up to {@code newest}. */
@@ -120,6 +155,7 @@ public final class Backlog {
     /** Drops what was confirmed: every change up to {@code revision}; what came since {@link #waiting} was asked still waits. */
     synchronized void confirmed(Revision revision) {
         answered = seen;
+        snapshots.headMap(revision, true).clear();
         steps.removeIf(step -> step.revision().compareTo(revision) <= 0);
         newest = steps.isEmpty() ? null : newest;
         if (forgotten != null && forgotten.compareTo(revision) <= 0) {

@@ -12,6 +12,7 @@ import dev.trimtab.core.southbound.reconcile.ChangePlanner.Plan;
 import dev.trimtab.core.southbound.state.Accounting;
 import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -29,6 +30,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +71,7 @@ public final class Reconciler implements Runnable {
     private final Runnable compare;
     private final AdapterSession adapter;
     private final AdapterResults adapterResults;
+    private final TransactionSequence sequence;
 
     /** What the backend confirmed in the present session; null when that is not known. */
     private @Nullable TargetSnapshot applied;
@@ -109,6 +112,7 @@ public final class Reconciler implements Runnable {
         this.term = term;
         this.onApplied = onApplied;
         this.compare = compare;
+        this.sequence = new TransactionSequence(context, backend, backlog);
         this.adapterResults = new AdapterResults(context);
         this.adapter = new AdapterSession(context, backend, adapterResults);
     }
@@ -125,6 +129,7 @@ public final class Reconciler implements Runnable {
             StateReport report,
             Accounting accounting,
             Releases releases,
+            LongFunction<Optional<CommittedTransaction>> log,
             InstantSource clock) {}
 
     @Override
@@ -190,18 +195,24 @@ public final class Reconciler implements Runnable {
     }
 
     /** @param followsSteps whether the steps that wait name everything in which the backend differs */
-    private long send(TargetSnapshot intended, Backlog.Waiting waiting, boolean followsSteps, Instant now)
+    private long send(TargetSnapshot newest, Backlog.Waiting all, boolean followsSteps, Instant now)
             throws InterruptedException {
         report.pending();
-        Plan plan;
         try {
             adapter.beforeSet();
+        } catch (BackendUnavailableException e) {
+            return unavailable(e);
+        }
+        TargetSnapshot intended = sequence.next(newest);
+        Backlog.Waiting waiting = intended.revision().equals(newest.revision()) ? all : all.upTo(intended);
+        Plan plan;
+        try {
             plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
             if (!plan.change().isEmpty() || keepsPartOfRefused()) {
                 if (!maySend(intended, plan.change())) {
                     return 0;
                 }
-                set(intended, plan.change());
+                set(intended, sequence.attributed(plan.change(), intended));
             } else if (applied == null && doubt.isEmpty()) {
                 doubt = "there was nothing to send, and the backend has not been compared yet";
             }
@@ -329,6 +340,7 @@ public final class Reconciler implements Runnable {
         noteRefused(intended.transaction(), intended.revision(), refusal);
         report.refused(reason(refusal));
         held.refused();
+        sequence.refused(intended);
         if (!doubt.isEmpty()) {
             compare.run(); // a device that has lost its configuration may refuse a difference for that reason
         }

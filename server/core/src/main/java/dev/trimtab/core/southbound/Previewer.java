@@ -1,0 +1,60 @@
+package dev.trimtab.core.southbound;
+
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.southbound.BackendPreview.Outcome;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.reconcile.SentRevisions;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Asks one adapter what a change would do. Thread-safe. */
+record Previewer(String name, Backend backend, SentRevisions held) {
+    boolean isOffered() {
+        return backend.features().hasPreview();
+    }
+
+    /** @param change of a dry run; its edits build on the revision before its own */
+    List<BackendPreview> of(TargetChange change, SchemaNode root) {
+        if (root.hasSecrets()
+                && change.edits().stream()
+                        .anyMatch(edit ->
+                                edit instanceof Edit.Put put && put.json().contains(Mask.JSON))) {
+            return unknown("the change has secrets that you may not see");
+        }
+        if (held.confirmed()
+                .filter(last -> last.revision().next().equals(change.revision()))
+                .isEmpty()) {
+            return unknown("the backend has not confirmed the latest transaction");
+        }
+        List<Path> deletes = new ArrayList<>();
+        List<BackendChange.Replacement> replacements = new ArrayList<>();
+        for (Edit edit : change.edits()) {
+            switch (edit) {
+                case Edit.Delete delete -> deletes.add(delete.path());
+                case Edit.Put put ->
+                    replacements.add(
+                            new BackendChange.Replacement(put.path(), put.json().getBytes(StandardCharsets.UTF_8)));
+            }
+        }
+        try {
+            return backend.preview(new BackendChange(0, deletes, replacements, List.of())).stream()
+                    .map(one -> new BackendPreview(
+                            name, one.system(), one.isRefusal() ? Outcome.REFUSED : Outcome.CHANGE, one.text()))
+                    .toList();
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return unknown(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private List<BackendPreview> unknown(String reason) {
+        return List.of(new BackendPreview(name, "", Outcome.UNKNOWN, reason));
+    }
+}
