@@ -35,6 +35,8 @@
     <module>adapters/adapter-kit</module>
     <module>adapters/git</module>
     <module>adapters/sd-core</module>
+    <module>adapters/kubernetes</module>
+    <module>adapters/lifecycle</module>
     <module>cli</module>
     <module>test/fixtures</module>
     <module>test/architecture</module>
@@ -56,6 +58,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <caffeine.version>3.2.3</caffeine.version>
     <errorprone.version>2.50.0</errorprone.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <failsafe.version>3.3.2</failsafe.version>
     <grpc.version>1.85.1</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -224,6 +227,33 @@
         <groupId>org.semver4j</groupId>
         <artifactId>semver4j</artifactId>
         <version>${semver4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-lifecycle-adapter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client</artifactId>
+        <version>${fabric8.version}</version>
+        <exclusions>
+          <!-- It brings Netty 4.2; Atomix needs 4.1. -->
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-httpclient-jdk</artifactId>
+        <version>${fabric8.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.trimtab</groupId>

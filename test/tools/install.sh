@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -25,6 +25,8 @@ JAVA_OF_CLIENTS='org.openapitools:jackson-databind-nullable:0.2.13 jakarta.annot
 SCHEMATHESIS=4.32.5
 SHELLCHECK=0.11.0
 LEMMING=0.7.0      # a gNMI device
+KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
+WITH_KUBERNETES='etcd=3.4.16 kubernetes-helm=4.2.0 crane=0.21.6 flux=2.8.8'
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -163,6 +165,19 @@ install_shellcheck() {
     runs shellcheck "$tools/bin/shellcheck" --version
 }
 
+# An API server with etcd and the controller manager, Helm, crane as a registry, and Flux's command line for its CRDs.
+install_kubernetes() {
+    need kubernetes micromamba || return 1
+    local program
+    # shellcheck disable=SC2086 # a list
+    logged micromamba create -y -p "$tools/kubernetes" -c conda-forge "kubernetes-server=$KUBERNETES" $WITH_KUBERNETES ||
+        { cannot kubernetes "micromamba did not install it, see $log"; return 1; }
+    for program in kube-apiserver kube-controller-manager etcd helm crane flux; do
+        ln -sfn "../kubernetes/bin/$program" "$tools/bin/$program"
+    done
+    runs kubernetes "$tools/bin/kube-apiserver" --version
+}
+
 # Installs the Debian package $1 if there is no program of that name and this user can.
 add_package() {
     if ! command -v "$1" > /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
@@ -224,13 +239,14 @@ version_of() {
         openapi-generator) echo $OPENAPI_GENERATOR ;;
         schemathesis) echo $SCHEMATHESIS ;;
         keycloak) echo $KEYCLOAK ;;
+        kubernetes) echo $KUBERNETES ;;
         lemming) echo $LEMMING ;;
         shellcheck) echo $SHELLCHECK ;;
         yanglint | chromium) echo distribution ;;
     esac
 }
 
-program_of() { case $1 in pygnmi) echo python ;; *) echo "$1" ;; esac; }
+program_of() { case $1 in pygnmi) echo python ;; kubernetes) echo kube-apiserver ;; *) echo "$1" ;; esac; }
 
 # The stamp is written last: a run that was killed half-way is simply done again.
 install() {
@@ -247,11 +263,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck"; exit 2 ;;
+        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | kubernetes) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck kubernetes"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck gnmic lemming)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck kubernetes gnmic lemming)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.kit;
 
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Every target of an adapter. A target begins with the first Set that names it; a server decides which targets it has, and an
@@ -65,6 +67,19 @@ final class AdapterTargets {
     /** A target as it is now; empty, if it has not begun. */
     TargetView view(TargetId id) {
         return find(id).map(AdapterTarget::view).orElseGet(() -> new TargetView(served, null, null));
+    }
+
+    /**
+     * As {@link #view}, in parts; empty if the backend has none.
+     *
+     * @param top the root or a top-level node
+     * @param before an earlier answer, to save work
+     */
+    Optional<TargetParts> parts(TargetId id, Path top, @Nullable TargetParts before) {
+        TargetParts base = before == null ? TargetParts.empty(served) : before;
+        return find(id).map(target -> backend.stateParts(id)
+                        .map(state -> base.next(top, target.tree().root().orElse(null), state)))
+                .orElseGet(() -> Optional.ofNullable(before).map(_ -> TargetParts.empty(served)));
     }
 
     /** The target of a request that reads. */

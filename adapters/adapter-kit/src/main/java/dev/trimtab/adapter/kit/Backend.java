@@ -1,8 +1,10 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -63,6 +65,17 @@ public interface Backend extends AutoCloseable {
      */
     default String state(TargetId target) {
         return "{}";
+    }
+
+    /**
+     * The same as {@link #state}, in parts, for a backend whose state is large. A subscription to the root or a top-level node then reads only the parts whose
+     * text has changed.
+     *
+     * @return each part as a whole document, by the path of the one list entry or container that it fills, without module names; no
+     *     part is inside another. Empty if the backend has no parts
+     */
+    default Optional<Map<Path, String>> stateParts(TargetId target) {
+        return Optional.empty();
     }
 
     /**

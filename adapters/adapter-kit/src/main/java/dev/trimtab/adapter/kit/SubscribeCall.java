@@ -106,7 +106,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     }
 
     private void send(TargetId target, SubscribedLeaves leaves, boolean isWanted) {
-        for (Notification changes : leaves.changes(targets.view(target), clock.getAsLong())) {
+        for (Notification changes : leaves.changes(targets, target, clock.getAsLong())) {
             if (isWanted) {
                 say(SubscribeResponse.newBuilder().setUpdate(changes));
             }

@@ -10,6 +10,7 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.Subscription;
@@ -19,12 +20,15 @@ import dev.trimtab.proto.gnmi.Update;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** What a subscription names, and what its client was told of it. Not thread-safe. */
 final class SubscribedLeaves {
@@ -35,6 +39,8 @@ final class SubscribedLeaves {
     private final List<Path> patterns;
     private final boolean strict;
     private Map<Path, Leaf> told = Map.of();
+    /** In the place of {@link #told}, for a subscription that parts can cover. */
+    private @Nullable TargetParts toldParts;
 
     /**
      * A leaf as the client has it.
@@ -66,48 +72,83 @@ final class SubscribedLeaves {
     }
 
     /** What is another than at the last call, in messages of bounded size. */
-    List<Notification> changes(TargetView target, long time) {
-        Map<Path, Leaf> now = leaves(target);
-        List<Notification> notifications = new ArrayList<>();
-        var next = Notification.newBuilder();
-        gone(now).forEach(path -> next.addDelete(GnmiPaths.encode(path)));
-        for (Map.Entry<Path, Leaf> leaf : now.entrySet()) {
-            if (!leaf.getValue().equals(told.get(leaf.getKey()))) {
-                next.addUpdate(update(leaf.getKey(), leaf.getValue().value));
-                if (next.getUpdateCount() == UPDATES_MAX) {
-                    notifications.add(
-                            next.setPrefix(prefix.answer()).setTimestamp(time).build());
-                    next.clear();
+    List<Notification> changes(AdapterTargets targets, TargetId target, long time) {
+        var notifications = new Notifications(time);
+        boolean mayUseParts = patterns.size() == 1 && TargetParts.canCover(patterns.getFirst()) && told.isEmpty();
+        TargetParts parts = mayUseParts
+                ? targets.parts(target, patterns.getFirst(), toldParts).orElse(null)
+                : null;
+        if (parts == null) {
+            Map<Path, Leaf> now = leaves(targets.view(target));
+            notifications.add(told, now);
+            told = now;
+        } else {
+            TargetParts before = toldParts == null ? TargetParts.empty(parts.served()) : toldParts;
+            parts.changedSince(before).forEach(part -> notifications.add(leaves(before, part), leaves(parts, part)));
+            toldParts = parts;
+        }
+        return notifications.finish();
+    }
+
+    /** Collects differences. A notification's deletes take effect before its updates. */
+    private final class Notifications {
+        private final long time;
+        private final List<Notification> finished = new ArrayList<>();
+        private final Notification.Builder next = Notification.newBuilder();
+
+        Notifications(long time) {
+            this.time = time;
+        }
+
+        void add(Map<Path, Leaf> before, Map<Path, Leaf> now) {
+            gone(before, now).forEach(path -> next.addDelete(GnmiPaths.encode(path)));
+            now.forEach((path, leaf) -> {
+                if (!leaf.equals(before.get(path))) {
+                    next.addUpdate(update(path, leaf.value));
+                    if (next.getUpdateCount() == UPDATES_MAX) {
+                        finish();
+                    }
                 }
+            });
+        }
+
+        List<Notification> finish() {
+            if (next.getUpdateCount() + next.getDeleteCount() > 0) {
+                finished.add(next.setPrefix(prefix.answer()).setTimestamp(time).build());
+                next.clear();
             }
+            return finished;
         }
-        if (next.getUpdateCount() + next.getDeleteCount() > 0) {
-            notifications.add(next.setPrefix(prefix.answer()).setTimestamp(time).build());
-        }
-        told = now;
-        return notifications;
+    }
+
+    private Map<Path, Leaf> leaves(TargetParts target, Path part) {
+        Map<Path, Leaf> leaves = new LinkedHashMap<>();
+        collect(
+                target.content(part),
+                (path, value) ->
+                        leaves.put(path, new Leaf(value, part.elements().size())));
+        return leaves;
     }
 
     private Map<Path, Leaf> leaves(TargetView target) {
         Map<Path, Leaf> leaves = new LinkedHashMap<>();
         for (Path pattern : patterns) {
             int depth = pattern.elements().size();
-            collect(target, pattern, Content.CONFIG, (path, value) -> leaves.put(path, new Leaf(value, depth)));
-            collect(target, pattern, Content.STATE, (path, value) -> leaves.put(path, new Leaf(value, depth)));
+            collect(target.matches(pattern, Content.CONFIG), (path, value) -> leaves.put(path, new Leaf(value, depth)));
+            collect(target.matches(pattern, Content.STATE), (path, value) -> leaves.put(path, new Leaf(value, depth)));
         }
         return leaves;
     }
 
-    private void collect(
-            TargetView target, Path pattern, Content content, java.util.function.BiConsumer<Path, String> leaves) {
+    private void collect(Collection<Match> matches, BiConsumer<Path, String> leaves) {
         var options = new JsonWriter.Options(strict, false, Content.ALL, 0);
-        for (Match match : target.matches(pattern, content)) {
+        for (Match match : matches) {
             Leaves.texts(match.instance(), match.node(), options, Visibility.ALL, leaves);
         }
     }
 
     /** The topmost nodes that were told and are gone. */
-    private Set<Path> gone(Map<Path, Leaf> now) {
+    private static Set<Path> gone(Map<Path, Leaf> told, Map<Path, Leaf> now) {
         Set<Path> present = new HashSet<>();
         now.keySet().forEach(path -> {
             for (Path above = path; !above.isRoot() && present.add(above); ) {

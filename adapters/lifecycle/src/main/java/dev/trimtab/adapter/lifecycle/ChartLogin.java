@@ -1,0 +1,62 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.Access;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The login to a chart repository as Helm's own files, so that it is in no argument. Texts are empty where there is nothing. */
+record ChartLogin(URI address, String username, String password, String caFile) {
+    static final String REPOSITORY = "repository";
+
+    /** A password is sent only to a server whose CA certificate is in the same folder. Source: ADR 31. */
+    static ChartLogin of(ChartRef chart, Access access) throws BackendRefusedException, IOException {
+        if (chart.credentials().isEmpty()) {
+            return new ChartLogin(chart.address(), "", "", "");
+        }
+        Path folder = access.credentials(chart.credentials());
+        Path ca = folder.resolve("ca.crt").toAbsolutePath();
+        if (!"https".equals(chart.address().getScheme()) || !Files.exists(ca)) {
+            throw new BackendRefusedException("a login to " + chart.repository()
+                    + " needs TLS, and ca.crt in the credentials '" + chart.credentials() + "'");
+        }
+        return new ChartLogin(
+                chart.address(), read(folder.resolve("username")), read(folder.resolve("password")), ca.toString());
+    }
+
+    private static String read(Path file) throws IOException {
+        return Files.exists(file) ? Files.readString(file).strip() : "";
+    }
+
+    /** Docker's format. Its entry also keeps Helm from looking for a credential helper. */
+    String registryConfig() {
+        ObjectNode config = JsonNodeFactory.instance.objectNode();
+        ObjectNode entry = config.putObject("auths").putObject(address.getAuthority());
+        if (!username.isEmpty()) {
+            entry.put("auth", Values.base64(username + ":" + password));
+        }
+        return config.toString();
+    }
+
+    String repositoryConfig() {
+        ObjectNode config = JsonNodeFactory.instance.objectNode();
+        config.putArray("repositories")
+                .addObject()
+                .put("name", REPOSITORY)
+                .put("url", address.toString())
+                .put("username", username)
+                .put("password", password)
+                .put("caFile", caFile);
+        return config.toString();
+    }
+
+    /** Leaves out the login. */
+    @Override
+    public String toString() {
+        return address.toString();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What is known of one cluster, as the model's state. Not thread-safe. */
+final class ClusterState {
+    private static final int MESSAGE_MAX = 1024;
+    /** So that a poll which finds nothing new is mostly no change of state. */
+    private static final Duration OBSERVED_STEP = Duration.ofMinutes(1);
+
+    private final String cluster;
+    private Observation observation = Observation.NONE;
+    private @Nullable Instant observed;
+    /** The versions that ran last, which stay known while the cluster is offline or on its way to another. */
+    private Map<String, String> chartVersions = Map.of();
+
+    private Map<String, String> bundleVersions = Map.of();
+
+    ClusterState(String cluster) {
+        this.cluster = cluster;
+    }
+
+    /** @param plan the one that the pass was made for */
+    void update(ClusterPlan plan, Observation now) {
+        Instant at = now.observed();
+        if (at != null
+                && (observed == null
+                        || !now.releases().equals(observation.releases())
+                        || at.isAfter(observed.plus(OBSERVED_STEP)))) {
+            observed = at.truncatedTo(ChronoUnit.SECONDS);
+        }
+        observation = now;
+        Map<String, String> charts = new HashMap<>();
+        Map<String, String> bundles = new HashMap<>();
+        for (ClusterPlan.Deployment deployment : plan.deployments()) {
+            deployment
+                    .releases()
+                    .forEach(release -> charts.put(release.id(), status(release).runningVersion()));
+            boolean isInstalled = deployment.releases().stream()
+                    .allMatch(release -> status(release).isInstalled());
+            bundles.put(
+                    deployment.name(),
+                    isInstalled ? deployment.version() : bundleVersions.getOrDefault(deployment.name(), ""));
+        }
+        chartVersions = Map.copyOf(charts);
+        bundleVersions = Map.copyOf(bundles);
+    }
+
+    /** Nothing that was read before a move says anything about the new place. */
+    void forgetObservation() {
+        observation = Observation.NONE;
+    }
+
+    /** A status counts only for the spec that it was measured against. */
+    private ReleaseStatus status(ReleaseSpec release) {
+        ReleaseStatus status = observation.releases().get(release);
+        if (status != null) {
+            return status;
+        }
+        boolean isOnline = observation.connection() == Observation.Connection.ONLINE;
+        return new ReleaseStatus(
+                isOnline ? Health.PROGRESSING : Health.UNKNOWN, chartVersions.getOrDefault(release.id(), ""), "");
+    }
+
+    /** Why the cluster is not in sync with a plan; null if it is. */
+    @Nullable BackendException failure(ClusterPlan plan) {
+        BackendException problem = observation.problem();
+        if (problem != null) {
+            return problem;
+        }
+        ReleaseSpec worst = worst(plan.releases());
+        if (worst == null || status(worst).health() == Health.READY) {
+            return null;
+        }
+        ReleaseStatus status = status(worst);
+        String reason = "the release '" + worst.name() + "' is " + status.health()
+                + (status.message().isEmpty() ? "" : ": " + message(worst));
+        return status.health() == Health.FAILED
+                ? new BackendRefusedException(reason)
+                : new BackendUnavailableException(reason);
+    }
+
+    private @Nullable ReleaseSpec worst(List<ReleaseSpec> releases) {
+        return releases.stream()
+                .max(Comparator.comparing(release -> status(release).health()))
+                .orElse(null);
+    }
+
+    private String message(ReleaseSpec release) {
+        String message = status(release).message();
+        return message.isEmpty() ? "" : shorten(Values.redact(message, release.layers()));
+    }
+
+    /** The cluster's entry in a document of its own. */
+    String toJson(ClusterPlan plan) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        ObjectNode state = root.putArray(Planner.MODULE + "cluster")
+                .addObject()
+                .put("name", cluster)
+                .putObject("state");
+        state.put("connection", observation.connection().name().toLowerCase(Locale.ROOT));
+        BackendException problem = observation.problem();
+        putUnlessEmpty(state, "observed", observed == null ? "" : observed.toString());
+        putUnlessEmpty(state, "message", problem == null ? "" : shorten(problem.reason()));
+        plan.deployments()
+                .forEach(deployment ->
+                        write(deployment, state.withArrayProperty("deployment").addObject()));
+        return root.toString();
+    }
+
+    private void write(ClusterPlan.Deployment deployment, ObjectNode entry) {
+        ReleaseSpec worst = Objects.requireNonNull(worst(deployment.releases()));
+        boolean isInstalled = deployment.releases().stream()
+                .allMatch(release -> status(release).isInstalled());
+        entry.put("name", deployment.name())
+                .put("wanted-version", deployment.version())
+                .put("health", status(worst).health().toString());
+        putUnlessEmpty(
+                entry,
+                "running-version",
+                isInstalled ? deployment.version() : bundleVersions.getOrDefault(deployment.name(), ""));
+        putUnlessEmpty(entry, "message", message(worst));
+        for (ReleaseSpec release : deployment.releases()) {
+            ObjectNode below = entry.withArrayProperty("release").addObject();
+            below.put("name", release.name())
+                    .put("wanted-version", release.version())
+                    .put("health", status(release).health().toString());
+            putUnlessEmpty(below, "running-version", status(release).runningVersion());
+            putUnlessEmpty(below, "message", message(release));
+        }
+    }
+
+    private static void putUnlessEmpty(ObjectNode node, String leaf, String value) {
+        if (!value.isEmpty()) {
+            node.put(leaf, value);
+        }
+    }
+
+    /** A YANG string has no control characters and no half of a surrogate pair. */
+    static String shorten(String message) {
+        return message.substring(0, Math.min(message.length(), MESSAGE_MAX))
+                .replaceAll("[\\p{Cc}\\p{Cs}\\uFFFE\\uFFFF]+", " ")
+                .strip();
+    }
+}

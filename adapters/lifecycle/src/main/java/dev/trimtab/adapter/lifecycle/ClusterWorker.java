@@ -1,0 +1,148 @@
+package dev.trimtab.adapter.lifecycle;
+
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Brings one cluster to its plan, on a thread of its own, and keeps it there. Thread-safe. */
+final class ClusterWorker {
+    private static final Logger log = LoggerFactory.getLogger(ClusterWorker.class);
+    private static final Duration SOON = Duration.ofSeconds(1);
+    /** A watch can miss an event. */
+    private static final Duration RESYNC = Duration.ofMinutes(5);
+
+    private final String name;
+    private final Host host;
+    private final LifecycleSettings settings;
+    private final ClusterState state;
+    private final Loop loop;
+    private final Map<String, Deployer> deployers = new HashMap<>();
+
+    /** Null after the cluster has left the configuration. */
+    private @Nullable ClusterPlan plan;
+
+    private Duration pause = SOON;
+
+    /** What a worker needs of its target. Its methods are called without the worker's lock, except {@link #report}. */
+    interface Host {
+        Deployer deployer(String cluster, Destination destination);
+
+        /** The places that the cluster has left, and that may still have releases. */
+        List<Destination> formerPlaces(String cluster);
+
+        void cleared(String cluster, Destination place) throws BackendException;
+
+        /** The state is null for a cluster that has left the configuration. */
+        void report(String cluster, @Nullable String state, @Nullable BackendException failure);
+    }
+
+    ClusterWorker(String name, Host host, LifecycleSettings settings) {
+        this.name = name;
+        this.host = host;
+        this.settings = settings;
+        this.state = new ClusterState(name);
+        this.loop =
+                new Loop("cluster-" + name, this::pass, () -> deployers.values().forEach(Deployer::close));
+    }
+
+    /** Reports the new wanted versions at once; {@link Loop#wake} begins the work. */
+    synchronized void assign(@Nullable ClusterPlan next) {
+        if (plan != null && (next == null || !plan.destination().equals(next.destination()))) {
+            state.forgetObservation();
+        }
+        plan = next;
+        pause = SOON;
+        if (next == null) {
+            host.report(name, null, new BackendUnavailableException("its releases are being removed"));
+        } else {
+            host.report(name, state.toJson(next), state.failure(next));
+        }
+    }
+
+    Loop loop() {
+        return loop;
+    }
+
+    private synchronized @Nullable ClusterPlan plan() {
+        return plan;
+    }
+
+    private Duration pass() {
+        ClusterPlan wanted = plan();
+        Observation observation = observe(wanted);
+        boolean isWatched = wanted != null && deployer(wanted.destination()).isWatched();
+        synchronized (this) {
+            if (!Objects.equals(plan, wanted) || Thread.currentThread().isInterrupted()) {
+                return Duration.ZERO;
+            }
+            BackendException failure = observation.problem();
+            if (wanted != null) {
+                state.update(wanted, observation);
+                failure = state.failure(wanted);
+                host.report(name, state.toJson(wanted), failure);
+            } else if (failure != null) {
+                host.report(name, null, failure);
+            }
+            return nextPause(isWatched, failure == null);
+        }
+    }
+
+    /** Polls often after a change, and less often the longer the cluster takes. */
+    private Duration nextPause(boolean isWatched, boolean isInSync) {
+        Duration longest = settings.pollInterval();
+        if (isInSync) {
+            pause = SOON;
+            return isWatched ? RESYNC : longest;
+        }
+        Duration now = isWatched || pause.compareTo(longest) > 0 ? longest : pause;
+        pause = now.multipliedBy(3).dividedBy(2);
+        return now;
+    }
+
+    private Observation observe(@Nullable ClusterPlan wanted) {
+        try {
+            for (Destination former : host.formerPlaces(name)) {
+                clear(former);
+            }
+            return wanted == null
+                    ? Observation.NONE
+                    : deployer(wanted.destination()).converge(wanted.destination(), wanted.releases());
+        } catch (BackendException e) {
+            return Observation.failed(e);
+        } catch (RuntimeException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                log.atError().setCause(e).addKeyValue("cluster", name).log("pass failed");
+            }
+            return Observation.failed(
+                    new BackendRefusedException("the cluster's answer cannot be used; the server's log has the cause"));
+        }
+    }
+
+    /** Comes before anything is installed in a new way: two tools must not own one release. */
+    private void clear(Destination former) throws BackendException {
+        BackendException problem;
+        try {
+            problem = deployer(former).converge(former, List.of()).problem();
+        } catch (BackendException e) {
+            problem = e;
+        }
+        if (problem != null && !settings.forgotten().contains(name)) {
+            throw new BackendUnavailableException("its releases are not yet removed through " + former.place() + ": "
+                    + problem.reason() + "; if the cluster is gone for good, name it in the option 'forget'");
+        }
+        Objects.requireNonNull(deployers.remove(former.place())).close();
+        host.cleared(name, former);
+    }
+
+    private Deployer deployer(Destination destination) {
+        return deployers.computeIfAbsent(destination.place(), _ -> host.deployer(name, destination));
+    }
+}

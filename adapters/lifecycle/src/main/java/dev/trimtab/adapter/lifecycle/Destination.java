@@ -1,0 +1,74 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a cluster's releases get there. It is stored as JSON, so that a cluster can be cleared after it has left the configuration.
+ *
+ * @param method {@code helm}, {@code fleet} or {@code git}
+ * @param apiServer of the cluster; with Fleet, of the manager
+ * @param credentials for that API server
+ * @param fleet null unless the method is Fleet
+ * @param repo null unless the method is Git
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+record Destination(
+        String method,
+        @Nullable String apiServer,
+        @Nullable String credentials,
+        @Nullable Workspace fleet,
+        @Nullable Repo repo) {
+    /** A namespace of an entry of {@code /fleet-manager}. */
+    record Workspace(String manager, String namespace) {}
+
+    /** An entry of {@code /config-repo}. */
+    record Repo(
+            String name,
+            String url,
+            String branch,
+            String folder,
+            @Nullable String credentials) {}
+
+    static Destination of(JsonNode cluster, Map<String, JsonNode> managers, Map<String, JsonNode> repos) {
+        String method = cluster.path("method").asText("helm");
+        JsonNode manager = managers.get(cluster.path("fleet-manager").asText());
+        JsonNode repo = repos.get(cluster.path("config-repo").asText());
+        JsonNode server = manager == null ? cluster : manager;
+        return new Destination(
+                method,
+                server.path("api-server").textValue(),
+                server.path("credentials").textValue(),
+                manager == null
+                        ? null
+                        : new Workspace(
+                                manager.path("name").asText(),
+                                manager.path("namespace").asText()),
+                repo == null
+                        ? null
+                        : new Repo(
+                                repo.path("name").asText(),
+                                repo.path("url").asText(),
+                                repo.path("branch").asText(),
+                                repo.path("folder").asText(),
+                                repo.path("credentials").textValue()));
+    }
+
+    /** Whether releases stay where they are. New addresses and credentials lead to the same place, so they remove nothing. */
+    boolean isSamePlace(Destination other) {
+        return place().equals(other.place());
+    }
+
+    String place() {
+        if (fleet != null) {
+            return "the Fleet manager '" + fleet.manager() + "' (" + fleet.namespace() + ")";
+        }
+        return repo == null ? "Helm" : "the Config Repo '" + repo.name() + "' (" + repo.folder() + ")";
+    }
+
+    boolean hasApiServer() {
+        return apiServer != null || credentials != null;
+    }
+}

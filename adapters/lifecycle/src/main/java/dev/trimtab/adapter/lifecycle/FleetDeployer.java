@@ -1,0 +1,152 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kubernetes.KubeClient;
+import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Deploys to one cluster through its Fleet manager. */
+final class FleetDeployer implements Deployer {
+    private final Owner owner;
+    private final FleetManager manager;
+    private final Shared shared;
+    private Map<String, String> lastRunning = Map.of();
+
+    FleetDeployer(String cluster, FleetManager manager, Shared shared) {
+        this.owner = shared.owner(cluster);
+        this.manager = manager;
+        this.shared = shared;
+    }
+
+    @Override
+    public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
+        return manager.call(client -> new Pass(client).run(releases));
+    }
+
+    /** The objects of the cluster, as they were at the start of one pass. */
+    private final class Pass {
+        private final KubeClient client;
+        private final String workspace = manager.namespace();
+        private final boolean repairs = shared.settings().repairsDrift();
+        private final FleetObjects objects = new FleetObjects(owner, workspace, repairs);
+        private final OwnedObjects helmOps;
+        private final OwnedObjects gitRepos;
+        private final OwnedObjects secrets;
+
+        Pass(KubeClient client) throws BackendException {
+            this.client = client;
+            helmOps = new OwnedObjects(client, FleetObjects.HELM_OP, workspace, owner.selector(), repairs);
+            gitRepos = new OwnedObjects(client, FleetObjects.GIT_REPO, workspace, owner.selector(), repairs);
+            secrets = new OwnedObjects(client, KubeKind.SECRET, workspace, owner.selector(), repairs);
+        }
+
+        Observation run(List<ReleaseSpec> releases) throws BackendException {
+            Optional<ObjectNode> cluster = client.get(FleetObjects.CLUSTER, workspace, owner.cluster());
+            String namespace =
+                    cluster.map(found -> found.at("/status/namespace").asText()).orElse("");
+            List<ObjectNode> deployments =
+                    namespace.isEmpty() ? List.of() : client.list(FleetObjects.BUNDLE_DEPLOYMENT, namespace, "");
+            Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
+            Map<String, String> running = new HashMap<>();
+            for (ReleaseSpec release : releases) {
+                ReleaseStatus status = converge(release, deployments);
+                statuses.put(release, status);
+                running.put(release.id(), status.runningVersion());
+            }
+            lastRunning = Map.copyOf(running);
+            helmOps.deleteRest();
+            gitRepos.deleteRest();
+            secrets.deleteRest();
+            return observation(cluster, statuses);
+        }
+
+        private ReleaseStatus converge(ReleaseSpec release, List<ObjectNode> deployments)
+                throws BackendUnavailableException {
+            String running = lastRunning.getOrDefault(release.id(), "");
+            try {
+                release.chart().requireAllowed(shared.access());
+                Values values = release.values();
+                if (release.chart().isPlainHttp()) {
+                    throw new BackendRefusedException("a HelmOp cannot use a registry without TLS");
+                }
+                boolean isDrifted = !values.secrets().isEmpty()
+                        && secrets.put(objects.secret(release, values)).isDrifted();
+                boolean isGit = release.chart().isGit();
+                OwnedObjects.Held held =
+                        isGit ? gitRepos.put(objects.gitRepo(release)) : helmOps.put(objects.helmOp(release, values));
+                if (isDrifted || held.isDrifted()) {
+                    return new ReleaseStatus(
+                            Health.DRIFTED,
+                            running,
+                            "somebody else has changed '" + owner.name(release.id()) + "' on the Fleet manager");
+                }
+                return isGit
+                        ? FleetStatus.ofGitRepo(release, held.object(), deployments, running)
+                        : FleetStatus.ofHelmOp(release, held.object(), deployments, running);
+            } catch (BackendException e) {
+                if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
+                    throw silent;
+                }
+                List.of(helmOps, gitRepos, secrets).forEach(kind -> kind.keep(workspace, owner.name(release.id())));
+                return ReleaseStatus.after(e, running);
+            }
+        }
+    }
+
+    /** Fleet keeps the last status of a cluster that is offline, so only the agent's check-in makes it count. */
+    private Observation observation(Optional<ObjectNode> cluster, Map<ReleaseSpec, ReleaseStatus> statuses) {
+        Instant seen = cluster.map(FleetDeployer::lastSeen).orElse(null);
+        Instant until = seen == null ? Instant.MIN : seen.plus(shared.settings().fleetOfflineAfter());
+        if (statuses.isEmpty() || until.isAfter(Instant.now())) {
+            boolean isOnline = until.isAfter(Instant.now());
+            manager.wakeAt(owner.cluster(), isOnline ? until : Instant.MAX);
+            return new Observation(
+                    isOnline ? Observation.Connection.ONLINE : Observation.Connection.OFFLINE,
+                    seen,
+                    null,
+                    Map.copyOf(statuses));
+        }
+        statuses.replaceAll((_, status) -> status.health() == Health.FAILED
+                ? status
+                : new ReleaseStatus(Health.UNKNOWN, status.runningVersion(), ""));
+        if (cluster.isEmpty()) {
+            var problem = new BackendRefusedException(
+                    "Fleet has no cluster '" + owner.cluster() + "' in the namespace " + manager.namespace());
+            return new Observation(Observation.Connection.UNKNOWN, null, problem, statuses);
+        }
+        String reason =
+                seen == null ? "its Fleet agent has never checked in" : "its Fleet agent last checked in at " + seen;
+        return new Observation(
+                Observation.Connection.OFFLINE,
+                seen,
+                new BackendUnavailableException(reason, new TimeoutException()),
+                statuses);
+    }
+
+    private static @Nullable Instant lastSeen(JsonNode cluster) {
+        try {
+            return Instant.parse(cluster.at("/status/agent/lastSeen").asText());
+        } catch (DateTimeParseException _) {
+            return null;
+        }
+    }
+
+    @Override
+    public boolean isWatched() {
+        return manager.isWatching();
+    }
+
+    @Override
+    public void close() {}
+}

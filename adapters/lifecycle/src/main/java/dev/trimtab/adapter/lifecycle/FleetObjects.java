@@ -1,0 +1,110 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kubernetes.KubeKind;
+
+/** Fleet's objects for releases and groups. Each HelmOp and GitRepo has one cluster as its target: Trimtab runs the waves itself. */
+final class FleetObjects {
+    private static final String API = "fleet.cattle.io/v1alpha1";
+    static final KubeKind HELM_OP = KubeKind.namespaced(API, "HelmOp");
+    static final KubeKind GIT_REPO = KubeKind.namespaced(API, "GitRepo");
+    static final KubeKind CLUSTER = KubeKind.namespaced(API, "Cluster");
+    static final KubeKind CLUSTER_GROUP = KubeKind.namespaced(API, "ClusterGroup");
+    static final KubeKind BUNDLE_DEPLOYMENT = KubeKind.namespaced(API, "BundleDeployment");
+    static final String VALUES_KEY = "values.yaml";
+
+    private final Owner owner;
+    private final String workspace;
+    private final boolean correctsDrift;
+
+    FleetObjects(Owner owner, String workspace, boolean correctsDrift) {
+        this.owner = owner;
+        this.workspace = workspace;
+        this.correctsDrift = correctsDrift;
+    }
+
+    ObjectNode helmOp(ReleaseSpec release, Values values) {
+        ObjectNode object = targeted(HELM_OP, release);
+        ObjectNode spec = object.withObjectProperty("spec").put("defaultNamespace", release.namespace());
+        ChartRef chart = release.chart();
+        // Without disablePreProcess, Fleet would take ${ } in a user's value for a template.
+        ObjectNode helm = spec.putObject("helm")
+                .put("releaseName", release.name())
+                .put("version", release.version())
+                .put("disablePreProcess", true);
+        if (chart.isOci()) {
+            helm.put("repo", chart.ociUrl());
+        } else {
+            helm.put("repo", chart.repository()).put("chart", chart.name());
+        }
+        if (!chart.credentials().isEmpty()) {
+            spec.put("helmSecretName", chart.credentials());
+        }
+        if (!values.withoutSecrets().isEmpty()) {
+            helm.set("values", values.withoutSecrets());
+        }
+        if (!values.secrets().isEmpty()) {
+            String secret = owner.name(release.id());
+            spec.putArray("downstreamResources")
+                    .addObject()
+                    .put("kind", "Secret")
+                    .put("name", secret);
+            helm.putArray("valuesFrom")
+                    .addObject()
+                    .putObject("secretKeyRef")
+                    .put("name", secret)
+                    .put("namespace", release.namespace())
+                    .put("key", VALUES_KEY);
+        }
+        return object;
+    }
+
+    /** Fleet copies it to the cluster. */
+    ObjectNode secret(ReleaseSpec release, Values values) {
+        ObjectNode secret = KubeKind.SECRET.object(workspace, owner.name(release.id()), owner.labels());
+        secret.putObject("data").put(VALUES_KEY, Values.base64(values.secrets().toString()));
+        return secret;
+    }
+
+    ObjectNode gitRepo(ReleaseSpec release) {
+        ObjectNode object = targeted(GIT_REPO, release);
+        ChartRef chart = release.chart();
+        ObjectNode spec = object.withObjectProperty("spec")
+                .put("repo", chart.repository())
+                .put("revision", chart.tagPrefix() + release.version())
+                .put("targetNamespace", release.namespace());
+        spec.putArray("paths").add(chart.path());
+        if (!chart.credentials().isEmpty()) {
+            spec.put("clientSecretName", chart.credentials());
+        }
+        return object;
+    }
+
+    private ObjectNode targeted(KubeKind kind, ReleaseSpec release) {
+        ObjectNode object = kind.object(workspace, owner.name(release.id()), owner.labels());
+        ObjectNode spec = object.putObject("spec");
+        spec.putArray("targets").addObject().put("clusterName", owner.cluster());
+        if (correctsDrift) {
+            spec.putObject("correctDrift").put("enabled", true);
+        }
+        return object;
+    }
+
+    /** @param group an entry of {@code /cluster-group} */
+    ObjectNode clusterGroup(JsonNode group) {
+        ObjectNode object =
+                CLUSTER_GROUP.object(workspace, owner.name(group.path("name").asText()), owner.labels());
+        ObjectNode selector = object.putObject("spec").putObject("selector");
+        for (JsonNode term : group.path("selector")) {
+            ObjectNode expression = selector.withArrayProperty("matchExpressions")
+                    .addObject()
+                    .put("key", term.path("label").asText());
+            expression.put("operator", term.has("value") ? "In" : "Exists");
+            if (term.has("value")) {
+                expression.set("values", term.path("value"));
+            }
+        }
+        return object;
+    }
+}

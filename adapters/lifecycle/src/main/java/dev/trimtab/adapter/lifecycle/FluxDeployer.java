@@ -1,0 +1,96 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kubernetes.KubeClient;
+import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.adapter.kubernetes.KubeSession;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Follows one cluster whose files the {@link ConfigRepo} commits. Where there are credentials, it writes the Secrets and reads the status. */
+final class FluxDeployer implements Deployer {
+    private final Owner owner;
+    private final ConfigRepo repo;
+    private final Shared shared;
+    private final KubeSession session;
+    private final FluxObjects objects;
+
+    FluxDeployer(String cluster, ConfigRepo repo, Shared shared) {
+        this.owner = shared.owner(cluster);
+        this.repo = repo;
+        this.shared = shared;
+        this.session = new KubeSession(shared.access());
+        this.objects = new FluxObjects(owner, shared.settings().repairsDrift());
+    }
+
+    @Override
+    public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
+        Optional<BackendException> unpushed = repo.unpushed(owner.cluster(), releases);
+        Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
+        BackendException problem = unpushed.orElse(null);
+        if (destination.hasApiServer()) {
+            try {
+                read(
+                        session.client(destination.apiServer(), destination.credentials()),
+                        releases,
+                        statuses,
+                        unpushed.isEmpty());
+            } catch (BackendException e) {
+                return Observation.failed(unpushed.orElse(e));
+            }
+        }
+        for (ReleaseSpec release : releases) {
+            try {
+                release.chart().requireAllowed(shared.access());
+            } catch (BackendRefusedException e) {
+                statuses.put(release, ReleaseStatus.after(e, ""));
+            }
+        }
+        if (!destination.hasApiServer()) {
+            String words =
+                    unpushed.isEmpty() ? "committed; without credentials, the cluster's status cannot be read" : "";
+            releases.forEach(release -> statuses.putIfAbsent(release, new ReleaseStatus(Health.UNKNOWN, "", words)));
+            return new Observation(Observation.Connection.UNKNOWN, null, problem, statuses);
+        }
+        if (problem instanceof BackendRefusedException refusal) {
+            statuses.replaceAll((_, status) -> status.health() == Health.PROGRESSING
+                    ? ReleaseStatus.after(refusal, status.runningVersion())
+                    : status);
+        }
+        return new Observation(Observation.Connection.ONLINE, Instant.now(), problem, statuses);
+    }
+
+    private void read(
+            KubeClient client, List<ReleaseSpec> releases, Map<ReleaseSpec, ReleaseStatus> statuses, boolean isPushed)
+            throws BackendException {
+        var secrets = new OwnedObjects(client, KubeKind.SECRET, FluxObjects.NAMESPACE, owner.selector(), true);
+        Map<String, JsonNode> held = new HashMap<>();
+        client.list(FluxObjects.HELM_RELEASE, FluxObjects.NAMESPACE, owner.selector())
+                .forEach(object -> held.put(object.at("/metadata/name").asText(), object));
+        for (ReleaseSpec release : releases) {
+            if (!release.values().secrets().isEmpty()) {
+                secrets.put(objects.secret(release));
+            }
+            statuses.put(
+                    release,
+                    FluxStatus.of(
+                            release,
+                            objects.helmRelease(release),
+                            held.getOrDefault(owner.name(release.id()), MissingNode.getInstance())));
+        }
+        if (isPushed) {
+            secrets.deleteRest();
+        }
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

@@ -1,0 +1,111 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.git.YamlText;
+import dev.trimtab.adapter.kubernetes.KubeKind;
+
+/** Flux's objects for the releases of one cluster. They are in Flux's namespace, and name the release's as their target. */
+final class FluxObjects {
+    static final String NAMESPACE = "flux-system";
+    static final KubeKind HELM_RELEASE = KubeKind.namespaced("helm.toolkit.fluxcd.io/v2", "HelmRelease");
+
+    private static final String SOURCES = "source.toolkit.fluxcd.io/v1";
+    private static final KubeKind OCI_REPOSITORY = new KubeKind(SOURCES, "OCIRepository", "ocirepositories", true);
+    private static final KubeKind HELM_REPOSITORY = new KubeKind(SOURCES, "HelmRepository", "helmrepositories", true);
+    private static final KubeKind GIT_REPOSITORY = new KubeKind(SOURCES, "GitRepository", "gitrepositories", true);
+    private static final String VALUES_KEY = "values.yaml";
+    private static final String INTERVAL = "10m";
+
+    private final Owner owner;
+    private final boolean correctsDrift;
+
+    FluxObjects(Owner owner, boolean correctsDrift) {
+        this.owner = owner;
+        this.correctsDrift = correctsDrift;
+    }
+
+    /** Has the same text for the same release, and no secret value. */
+    String file(ReleaseSpec release) {
+        return "# Written by Trimtab. Change it there.\n" + YamlText.of(source(release)) + "---\n"
+                + YamlText.of(helmRelease(release));
+    }
+
+    private ObjectNode source(ReleaseSpec release) {
+        ChartRef chart = release.chart();
+        ObjectNode object = object(sourceKind(chart), release);
+        ObjectNode spec = object.putObject("spec")
+                .put("interval", INTERVAL)
+                .put("url", chart.isOci() ? chart.ociUrl() : chart.repository());
+        if (chart.isGit()) {
+            spec.putObject("ref").put("tag", chart.tagPrefix() + release.version());
+        } else if (chart.isOci()) {
+            spec.putObject("ref").put("tag", release.version().replace('+', '_')); // as Helm pushes it
+            spec.putObject("layerSelector")
+                    .put("mediaType", "application/vnd.cncf.helm.chart.content.v1.tar+gzip")
+                    .put("operation", "copy");
+        }
+        if (chart.isPlainHttp()) {
+            spec.put("insecure", true);
+        }
+        if (!chart.credentials().isEmpty()) {
+            spec.putObject("secretRef").put("name", chart.credentials());
+        }
+        return object;
+    }
+
+    private static KubeKind sourceKind(ChartRef chart) {
+        if (chart.isGit()) {
+            return GIT_REPOSITORY;
+        }
+        return chart.isOci() ? OCI_REPOSITORY : HELM_REPOSITORY;
+    }
+
+    ObjectNode helmRelease(ReleaseSpec release) {
+        ChartRef chart = release.chart();
+        String name = owner.name(release.id());
+        ObjectNode object = object(HELM_RELEASE, release);
+        ObjectNode spec = object.putObject("spec")
+                .put("interval", INTERVAL)
+                .put("releaseName", release.name())
+                .put("targetNamespace", release.namespace())
+                .put("storageNamespace", release.namespace());
+        spec.putObject("install").put("createNamespace", true);
+        spec.putObject("driftDetection").put("mode", correctsDrift ? "enabled" : "warn");
+        ObjectNode source =
+                spec.objectNode().put("kind", sourceKind(chart).kind()).put("name", name);
+        if (chart.isOci()) {
+            spec.set("chartRef", source);
+        } else {
+            spec.putObject("chart")
+                    .putObject("spec")
+                    .put("chart", chart.isGit() ? chart.path() : chart.name())
+                    .put("version", release.version())
+                    .set("sourceRef", source);
+        }
+        Values values = release.values();
+        if (!values.withoutSecrets().isEmpty()) {
+            spec.set("values", values.withoutSecrets());
+        }
+        if (!values.secrets().isEmpty()) {
+            spec.putArray("valuesFrom")
+                    .addObject()
+                    .put("kind", "Secret")
+                    .put("name", name)
+                    .put("valuesKey", VALUES_KEY);
+        }
+        return object;
+    }
+
+    /** Goes to the cluster directly. Its label makes Flux upgrade the release when it changes. */
+    ObjectNode secret(ReleaseSpec release) {
+        ObjectNode secret = object(KubeKind.SECRET, release);
+        secret.withObject("/metadata/labels").put("reconcile.fluxcd.io/watch", "Enabled");
+        secret.putObject("data")
+                .put(VALUES_KEY, Values.base64(release.values().secrets().toString()));
+        return secret;
+    }
+
+    private ObjectNode object(KubeKind kind, ReleaseSpec release) {
+        return kind.object(NAMESPACE, owner.name(release.id()), owner.labels());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * One revision of a release, read from the Secret in which Helm keeps it. A poll so needs no process.
+ *
+ * @param status such as {@code deployed}, {@code failed} or {@code pending-upgrade}
+ * @param description Helm's, with the cause of a failure
+ * @param values those that were given, secrets included
+ */
+record HelmRevision(
+        String status,
+        String description,
+        Instant created,
+        String chart,
+        String version,
+        JsonNode values,
+        List<Workload> workloads) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int BYTES_MAX = 32 << 20;
+
+    static HelmRevision read(JsonNode secret) throws BackendRefusedException {
+        try {
+            Base64.Decoder base64 = Base64.getDecoder();
+            JsonNode release;
+            try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(
+                    base64.decode(base64.decode(secret.at("/data/release").asText()))))) {
+                release = JSON.readTree(in.readNBytes(BYTES_MAX));
+            }
+            return new HelmRevision(
+                    release.at("/info/status").asText(),
+                    release.at("/info/description").asText(),
+                    Instant.parse(secret.at("/metadata/creationTimestamp").asText()),
+                    release.at("/chart/metadata/name").asText(),
+                    release.at("/chart/metadata/version").asText(),
+                    release.path("config"),
+                    workloads(
+                            release.path("manifest").asText(),
+                            release.path("namespace").asText()));
+        } catch (IOException | IllegalArgumentException | DateTimeParseException | YamlEngineException _) {
+            // Without the cause, which may quote secret values.
+            throw new BackendRefusedException(
+                    "Helm's Secret '" + secret.at("/metadata/name").asText() + "' cannot be read");
+        }
+    }
+
+    private static List<Workload> workloads(String manifest, String namespace) {
+        var settings = LoadSettings.builder()
+                .setCodePointLimit(BYTES_MAX)
+                .setAllowDuplicateKeys(true)
+                .build();
+        List<Workload> workloads = new ArrayList<>();
+        for (Object document : new Load(settings).loadAllFromString(manifest)) {
+            Workload.of(JSON.valueToTree(document), namespace).ifPresent(workloads::add);
+        }
+        return List.copyOf(workloads);
+    }
+
+    boolean isOf(ReleaseSpec release) {
+        return chart.equals(release.chart().name())
+                && version.equals(release.version())
+                && Values.areSame(values, release.values().all());
+    }
+
+    boolean differsOnlyInSecrets(ReleaseSpec release) {
+        return version.equals(release.version())
+                && Values.areSame(
+                        release.values().putSecretsInto(values),
+                        release.values().all());
+    }
+
+    /** Leaves out the values. */
+    @Override
+    public String toString() {
+        return chart + " " + version + " " + status;
+    }
+}

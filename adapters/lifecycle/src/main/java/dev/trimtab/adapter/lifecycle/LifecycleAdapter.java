@@ -1,0 +1,25 @@
+package dev.trimtab.adapter.lifecycle;
+
+import dev.trimtab.adapter.kit.Adapter;
+import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
+
+/** Deploys a target of the model {@code lifecycle} to its clusters. */
+public final class LifecycleAdapter implements Adapter {
+    @Override
+    public String name() {
+        return "lifecycle";
+    }
+
+    @Override
+    public boolean serves(ModelId model) {
+        return model.equals(LifecyclePlugin.ID);
+    }
+
+    @Override
+    public Backend start(AdapterContext context) {
+        return new LifecycleBackend(context, LifecycleSettings.of(context.settings(), context.options()));
+    }
+}

@@ -1,0 +1,87 @@
+package dev.trimtab.adapter.lifecycle;
+
+import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Accepts each configuration at once. The clusters follow in the background, and each has its own status. */
+final class LifecycleBackend implements Backend {
+    private final AdapterContext context;
+    private final LifecycleSettings settings;
+    private final Map<TargetId, ManagedTarget> targets = new ConcurrentHashMap<>();
+    private volatile Consumer<TargetId> onStateChange = _ -> {};
+
+    LifecycleBackend(AdapterContext context, LifecycleSettings settings) {
+        this.context = context;
+        this.settings = settings;
+    }
+
+    @Override
+    public void apply(TargetId target, Configuration configuration) throws BackendException {
+        target(target).apply(configuration.json(), Optional.empty());
+    }
+
+    @Override
+    public void apply(TargetId target, Configuration configuration, TransactionInfo transaction)
+            throws BackendException {
+        target(target).apply(configuration.json(), Optional.of(transaction));
+    }
+
+    private ManagedTarget target(TargetId id) {
+        return targets.computeIfAbsent(
+                id, _ -> new ManagedTarget(id, context, settings, () -> onStateChange.accept(id)));
+    }
+
+    /** A Config Repo gets one commit for each transaction. */
+    @Override
+    public boolean wantsEachTransaction() {
+        return true;
+    }
+
+    /** Waits for the server to send the configuration: to act on an old one could remove or downgrade releases. */
+    @Override
+    public void resume(Map<TargetId, Configuration> accepted) {}
+
+    @Override
+    public Optional<Map<Path, String>> stateParts(TargetId target) {
+        return Optional.of(target(target).state().parts());
+    }
+
+    @Override
+    public String state(TargetId target) {
+        return target(target).state().whole();
+    }
+
+    @Override
+    public void onStateChange(Consumer<TargetId> listener) {
+        onStateChange = listener;
+    }
+
+    @Override
+    public List<Remark> remarks(TargetId target) {
+        return target(target).remarks();
+    }
+
+    @Override
+    public void release(TargetId target) {
+        ManagedTarget released = targets.remove(target);
+        if (released != null) {
+            released.release();
+        }
+    }
+
+    @Override
+    public void close() {
+        targets.values().forEach(ManagedTarget::close);
+    }
+}

@@ -1,0 +1,210 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One target: gives each cluster that a change concerns its new plan. Thread-safe. */
+final class ManagedTarget implements ClusterWorker.Host {
+    private static final Logger log = LoggerFactory.getLogger(ManagedTarget.class);
+
+    private final LifecycleSettings settings;
+    private final TargetState state;
+    private final Destinations stored;
+    private final Deployers deployers;
+    private final Map<String, ClusterWorker> workers = new ConcurrentHashMap<>();
+    private final Map<String, Planned> planned = new HashMap<>();
+    private final Map<String, List<Destination>> places = new HashMap<>();
+    private @Nullable Planner planner;
+    private List<Remark> groupRemarks = List.of();
+
+    /** A cluster's entry, and the plan that was made from it. */
+    private record Planned(JsonNode entry, ClusterPlan plan) {}
+
+    ManagedTarget(TargetId id, AdapterContext context, LifecycleSettings settings, Runnable onStateChange) {
+        this.settings = settings;
+        this.state = new TargetState(id, onStateChange);
+        this.stored = new Destinations(context.storage(), id);
+        this.deployers =
+                new Deployers(new Shared(id, context.access(id), settings, context.cacheFolder(), state, this::wake));
+    }
+
+    TargetState state() {
+        return state;
+    }
+
+    synchronized void apply(JsonNode configuration, Optional<TransactionInfo> transaction) throws BackendException {
+        if (planner == null) {
+            places.putAll(stored.read());
+        }
+        Planner before = planner;
+        Planner now = before != null && before.fits(configuration) ? before : new Planner(configuration);
+        boolean isNewCatalog = !now.equals(before);
+        Map<String, Planned> changed = new TreeMap<>();
+        Set<String> removed = new HashSet<>(before == null ? places.keySet() : planned.keySet());
+        for (JsonNode entry : configuration.path(Planner.MODULE + "cluster")) {
+            String name = entry.path("name").asText();
+            Planned old = planned.get(name);
+            removed.remove(name);
+            if (isNewCatalog || old == null || !old.entry().equals(entry)) {
+                changed.put(name, new Planned(entry, now.plan(entry)));
+            }
+        }
+        recordPlaces(changed);
+        planner = now;
+        Map<String, Optional<ClusterPlan>> news = takeOver(changed, removed);
+        deployers.prepare(news, places, transaction);
+        updateGroups(before, now);
+        news.forEach((name, plan) -> worker(name).assign(plan.orElse(null)));
+        news.keySet().forEach(this::wake);
+    }
+
+    /** A place is stored before anything is put there. */
+    private void recordPlaces(Map<String, Planned> changed) throws BackendException {
+        Map<String, List<Destination>> news = new HashMap<>();
+        changed.forEach((name, cluster) -> {
+            Destination present = cluster.plan().destination();
+            List<Destination> known = places.getOrDefault(name, List.of());
+            List<Destination> all = Stream.concat(
+                            known.stream().filter(place -> !place.isSamePlace(present)), Stream.of(present))
+                    .toList();
+            if (!all.equals(known)) {
+                news.put(name, all);
+            }
+        });
+        stored.write(news);
+        places.putAll(news);
+    }
+
+    /** The clusters whose plans are new; empty for those that were removed. */
+    private Map<String, Optional<ClusterPlan>> takeOver(Map<String, Planned> changed, Set<String> removed) {
+        Map<String, Optional<ClusterPlan>> news = new TreeMap<>();
+        changed.forEach((name, cluster) -> {
+            Planned old = planned.put(name, cluster);
+            if (old == null || !old.plan().equals(cluster.plan())) {
+                news.put(name, Optional.of(cluster.plan()));
+            }
+        });
+        planned.keySet().removeAll(removed);
+        removed.forEach(name -> news.put(name, Optional.empty()));
+        return news;
+    }
+
+    private void updateGroups(@Nullable Planner before, Planner now) {
+        Map<String, JsonNode> groups = now.entries("cluster-group");
+        Map<String, Integer> members = new HashMap<>();
+        Map<Destination, Set<String>> atManagers = new HashMap<>();
+        for (Planned cluster : planned.values()) {
+            ClusterPlan plan = cluster.plan();
+            plan.groups().forEach(group -> members.merge(group, 1, Integer::sum));
+            if (plan.destination().fleet() != null) {
+                atManagers
+                        .computeIfAbsent(plan.destination(), _ -> new TreeSet<>())
+                        .addAll(plan.groups());
+            }
+        }
+        if (before != null) {
+            before.entries("cluster-group").keySet().stream()
+                    .filter(group -> !groups.containsKey(group))
+                    .forEach(state::removeGroup);
+        }
+        groups.keySet().forEach(group -> state.group(group, members.getOrDefault(group, 0)));
+        groupRemarks = groups.keySet().stream()
+                .filter(group -> !members.containsKey(group))
+                .map(group -> new Remark(
+                        Planner.path("cluster-group", group), Remark.Status.NOT_SENT, TargetState.EMPTY_GROUP))
+                .toList();
+        deployers.mirrorGroups(atManagers, groups);
+    }
+
+    synchronized List<Remark> remarks() {
+        List<Remark> remarks = new ArrayList<>(groupRemarks);
+        planned.values().forEach(cluster -> remarks.addAll(cluster.plan().remarks()));
+        if (planner != null && !planner.entries("rollout-policy").isEmpty()) {
+            remarks.add(new Remark(Path.ROOT.child("rollout-policy"), Remark.Status.NOT_NEEDED, "Rollouts read it."));
+        }
+        return remarks;
+    }
+
+    private ClusterWorker worker(String name) {
+        return workers.computeIfAbsent(name, _ -> new ClusterWorker(name, this, settings));
+    }
+
+    private void wake(String cluster) {
+        ClusterWorker worker = workers.get(cluster);
+        if (worker != null) {
+            worker.loop().wake();
+        }
+    }
+
+    @Override
+    public Deployer deployer(String cluster, Destination destination) {
+        return deployers.of(cluster, destination);
+    }
+
+    @Override
+    public synchronized List<Destination> formerPlaces(String cluster) {
+        List<Destination> known = places.getOrDefault(cluster, List.of());
+        return planned.containsKey(cluster) ? known.subList(0, known.size() - 1) : known;
+    }
+
+    @Override
+    public synchronized void cleared(String cluster, Destination place) throws BackendException {
+        if (!formerPlaces(cluster).contains(place)) {
+            return; // the cluster has come back meanwhile
+        }
+        List<Destination> rest = places.getOrDefault(cluster, List.of()).stream()
+                .filter(other -> !other.equals(place))
+                .toList();
+        stored.write(Map.of(cluster, rest));
+        places.compute(cluster, (_, _) -> rest.isEmpty() ? null : rest);
+        deployers.left(cluster, place);
+        if (rest.isEmpty()) {
+            Objects.requireNonNull(workers.remove(cluster)).loop().stop();
+            state.removeSystem("cluster", cluster);
+        }
+    }
+
+    @Override
+    public void report(String cluster, @Nullable String json, @Nullable BackendException failure) {
+        state.cluster(cluster, json);
+        state.system("cluster", cluster, failure);
+    }
+
+    /** Leaves what runs as it is, and forgets where that is. */
+    void release() {
+        close();
+        try {
+            stored.write(stored.read().keySet().stream().collect(Collectors.toMap(name -> name, _ -> List.of())));
+        } catch (BackendException e) {
+            log.atWarn().addKeyValue("reason", e.reason()).log("clusters of a removed target are still stored");
+        }
+    }
+
+    void close() {
+        List<Loop> loops = workers.values().stream().map(ClusterWorker::loop).toList();
+        loops.forEach(Loop::stop);
+        loops.forEach(Loop::join);
+        deployers.close();
+    }
+}

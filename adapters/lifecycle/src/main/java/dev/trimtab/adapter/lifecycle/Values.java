@@ -1,0 +1,156 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The Helm values of one release, merged from their layers. Each method returns a tree of its own with sorted members. */
+final class Values {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern KEY = Pattern.compile("(?:[^.\\\\]|\\\\.)++");
+
+    /** A secret value is a POJO node with its text. */
+    private final ObjectNode merged = JSON.createObjectNode();
+
+    private Values() {}
+
+    /** @param layers lists {@code value} of the model; later ones win, and within one the longer path does */
+    static Values of(List<JsonNode> layers) {
+        var values = new Values();
+        for (JsonNode layer : layers) {
+            layer.valueStream()
+                    .sorted(Comparator.comparing(value -> value.path("path").asText()))
+                    .forEach(values::set);
+        }
+        return values;
+    }
+
+    private void set(JsonNode value) {
+        List<String> keys = KEY.matcher(value.path("path").asText())
+                .results()
+                .map(key -> key.group().replaceAll("\\\\(.)", "$1"))
+                .toList();
+        JsonNode content = content(value);
+        for (String key : keys.reversed()) {
+            content = JSON.createObjectNode().set(key, content);
+        }
+        merge(merged, content);
+    }
+
+    private static JsonNode content(JsonNode value) {
+        if (value.has("secret")) {
+            return new POJONode(value.path("secret").asText());
+        }
+        try {
+            return value.has("json") ? JSON.readTree(value.path("json").asText()) : value.path("text");
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(
+                    "the value '" + value.path("path").asText() + "' is not JSON", e);
+        }
+    }
+
+    private static void merge(ObjectNode into, JsonNode from) {
+        from.properties().forEach(member -> {
+            if (member.getValue().isObject() && into.get(member.getKey()) instanceof ObjectNode present) {
+                merge(present, member.getValue());
+            } else {
+                into.set(member.getKey(), member.getValue());
+            }
+        });
+    }
+
+    ObjectNode all() {
+        return select(merged, _ -> true);
+    }
+
+    ObjectNode withoutSecrets() {
+        return select(merged, node -> !node.isPojo());
+    }
+
+    ObjectNode secrets() {
+        return select(merged, JsonNode::isPojo);
+    }
+
+    /** A text that changes with everything but the content of secrets. */
+    String masked() {
+        return withoutSecrets() + secrets().toString().replaceAll(":\"(?:[^\"\\\\]|\\\\.)*+\"", "");
+    }
+
+    /** Other values, with these secrets in the place of theirs. */
+    ObjectNode putSecretsInto(JsonNode other) {
+        ObjectNode result = other instanceof ObjectNode object ? object.deepCopy() : JSON.createObjectNode();
+        merge(result, secrets());
+        return result;
+    }
+
+    private static ObjectNode select(JsonNode from, Predicate<JsonNode> isWanted) {
+        ObjectNode selected = JSON.createObjectNode();
+        from.propertyStream().sorted(Map.Entry.comparingByKey()).forEach(member -> {
+            JsonNode value = member.getValue();
+            if (value.isObject() && !value.isEmpty()) {
+                ObjectNode below = select(value, isWanted);
+                if (!below.isEmpty()) {
+                    selected.set(member.getKey(), below);
+                }
+            } else if (isWanted.test(value)) {
+                selected.set(member.getKey(), value.isPojo() ? TextNode.valueOf(value.asText()) : value);
+            }
+        });
+        return selected;
+    }
+
+    /** Equality as Helm and Kubernetes keep it: 1.0 is 1, and a member that is null may be dropped. */
+    static boolean areSame(JsonNode one, JsonNode other) {
+        if (one.isObject() || other.isObject()) {
+            return (one.isObject() || isAbsent(one))
+                    && (other.isObject() || isAbsent(other))
+                    && Stream.concat(one.propertyStream(), other.propertyStream())
+                            .allMatch(member -> areSame(one.path(member.getKey()), other.path(member.getKey())));
+        }
+        if (one.isArray() && other.isArray()) {
+            return one.size() == other.size()
+                    && IntStream.range(0, one.size()).allMatch(i -> areSame(one.get(i), other.get(i)));
+        }
+        if (one.isNumber() && other.isNumber()) {
+            return one.doubleValue() == other.doubleValue();
+        }
+        return one.equals(other) || (isAbsent(one) && isAbsent(other));
+    }
+
+    private static boolean isAbsent(JsonNode node) {
+        return node.isMissingNode() || node.isNull();
+    }
+
+    /** Removes the layers' secrets from a backend's message, which may quote them as they are, in JSON or in Base64. */
+    static String redact(String message, List<JsonNode> layers) {
+        List<String> spellings = layers.stream()
+                .flatMap(layer -> layer.findValuesAsText("secret").stream())
+                .flatMap(secret -> {
+                    String quoted = TextNode.valueOf(secret).toString();
+                    return Stream.concat(
+                            Stream.of(secret, quoted.substring(1, quoted.length() - 1), base64(secret)),
+                            secret.lines());
+                })
+                .filter(spelling -> !spelling.isBlank())
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .toList();
+        return spellings.isEmpty() ? message : message.replaceAll(String.join("|", spellings), "(secret)");
+    }
+
+    static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}
