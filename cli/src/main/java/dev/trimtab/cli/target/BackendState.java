@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
-/** How one target's backend is, and each system behind it, for people. */
+/** How one target's backends are, and each system behind them, for people. */
 final class BackendState {
     private BackendState() {}
 
@@ -34,6 +35,10 @@ final class BackendState {
         }
         List<String> lines =
                 new ArrayList<>(facts.lines().subList(1, facts.lines().size()));
+        if (!state.path("backend").isEmpty()) {
+            lines.add("");
+            lines.addAll(backends(state.path("backend")));
+        }
         if (!state.path("system").isEmpty()) {
             lines.add("");
             lines.addAll(systems(state.path("system")));
@@ -62,6 +67,18 @@ final class BackendState {
         if (!value.isEmpty()) {
             facts.row(List.of(name, value));
         }
+    }
+
+    private static List<String> backends(JsonNode backends) {
+        var table = new Table(List.of("backend", "sync", "applied", "reason"));
+        backends.valueStream()
+                .sorted(Comparator.comparing(backend -> backend.path("name").asText()))
+                .forEach(backend -> table.row(List.of(
+                        Plain.of(backend.path("name")),
+                        sync(backend),
+                        Plain.of(backend.path("applied-revision")),
+                        Plain.of(backend.path("last-error")))));
+        return table.lines();
     }
 
     private static List<String> systems(JsonNode systems) {

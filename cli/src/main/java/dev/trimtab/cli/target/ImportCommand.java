@@ -14,6 +14,8 @@ import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -50,6 +52,9 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--no-tls", description = "the device does not speak TLS")
     private boolean plain;
 
+    @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, where the target has several")
+    private String backend = "";
+
     @Option(names = "--dry-run", description = "only shows what would be imported")
     private boolean dryRun;
 
@@ -66,7 +71,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        String url = ResourceUrls.target(target) + "/import";
+        String url = ResourceUrls.target(target) + "/import"
+                + (backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend, StandardCharsets.UTF_8));
         try (ApiClient api = server.connect()) {
             if (!address.isEmpty()) {
                 api.send(new ApiRequest("POST", "/api/v1/targets").body(settings()));

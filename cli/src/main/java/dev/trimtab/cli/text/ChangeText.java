@@ -68,7 +68,14 @@ public final class ChangeText {
         String line = Plain.of(target.path("target")) + (revision.isEmpty() ? "" : ": revision " + revision);
         String status = Plain.of(target.path("status"));
         String reason = Plain.of(target.path("reason"));
-        return line + (status.isEmpty() ? "" : ", " + status) + (reason.isEmpty() ? "" : ": " + reason);
+        String backends = target.path("backends")
+                .valueStream()
+                .map(backend -> Plain.of(backend.path("name")) + " " + Plain.of(backend.path("status")))
+                .collect(Collectors.joining(", "));
+        return line
+                + (status.isEmpty() ? "" : ", " + status)
+                + (backends.isEmpty() ? "" : " (" + backends + ")")
+                + (reason.isEmpty() ? "" : ": " + reason);
     }
 
     /** Under each target's name the leaves that go, with a minus, and those that come, with a plus. */

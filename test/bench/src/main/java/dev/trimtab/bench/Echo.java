@@ -34,12 +34,17 @@ final class Echo {
             }
         }
     };
-    private static final MethodDescriptor<byte[], byte[]> METHOD = MethodDescriptor.newBuilder(BYTES, BYTES)
-            .setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName("bench.Echo/Echo")
-            .build();
+    private static final MethodDescriptor<byte[], byte[]> METHOD = method("bench.Echo/Echo");
 
     private Echo() {}
+
+    /** A unary method whose messages are given as bytes. */
+    static MethodDescriptor<byte[], byte[]> method(String name) {
+        return MethodDescriptor.newBuilder(BYTES, BYTES)
+                .setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName(name)
+                .build();
+    }
 
     static void call(Channel channel, byte[] message) {
         byte[] answer = ClientCalls.blockingUnaryCall(channel, METHOD, CallOptions.DEFAULT, message);

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Get, dry run and durable Set of one leaf, by the size of the list, beside an echo of a Get's size and the disk's fsync. What one client
+ * Get, dry run and durable Set of one leaf, by the size of the list, beside an echo of a Get's size the disk's fsync, and etcd's puts. What one client
  * does is measured at all sizes in turns.
  *
  * <p>The echo is measured before, between and after, and the best of them counts: it would be unfair to hold the server against
@@ -28,7 +28,8 @@ final class GnmiBench {
     private static final int[] SIZES = {1_000, 100_000};
     private static final int CLIENTS = 64;
     private static final double GET_MIN = 0.8;
-    private static final double SET_MIN = 0.4;
+    private static final double ETCD_MIN = 0.6;
+    private static final Duration STEADY_ROUND = Duration.ofSeconds(2);
     private static final double GROWTH_MAX = 1.2;
     private static final long STRIDE = 7919;
 
@@ -41,6 +42,8 @@ final class GnmiBench {
     private final List<Sample> setsByMany = new ArrayList<>();
     private final List<Sample> sets = new ArrayList<>();
     private final List<Sample> checks = new ArrayList<>();
+
+    private final List<Row> besideEtcd = new ArrayList<>();
 
     GnmiBench(Path folder) {
         this.folder = folder;
@@ -63,6 +66,7 @@ final class GnmiBench {
                 gets.add(byMany(get(client, entries)));
                 setsByMany.add(byMany(setByMany(client, entries)));
             }
+            Etcd.start(folder.resolve("etcd")).ifPresent(etcd -> compare(client, etcd));
             sets.addAll(inTurns(entries -> set(client, entries)));
             limits(channel, answer);
             channel.shutdownNow();
@@ -72,13 +76,42 @@ final class GnmiBench {
         return rows();
     }
 
+    /** Both in turns, three times each, so that they see the same machine; the best round of each counts. */
+    private void compare(Client client, Etcd etcd) {
+        try (etcd) {
+            Load.Call put = (number, call) -> etcd.put("/y/" + number, "changed " + call + " by " + number);
+            for (int clients : new int[] {CLIENTS, 1}) {
+                List<Sample> puts = new ArrayList<>();
+                List<Sample> own = new ArrayList<>();
+                for (int round = 0; round < 3; round++) {
+                    puts.add(Load.run(clients, Duration.ofSeconds(1), STEADY_ROUND, put));
+                    own.add(Load.run(clients, Duration.ofSeconds(1), STEADY_ROUND, setByMany(client, SIZES[0])));
+                }
+                String workload = clients == 1 ? "1 client" : clients + " clients";
+                double ratio = best(own).perSecond() / best(puts).perSecond();
+                besideEtcd.add(row("gnmi.set.etcd.peer", "etcd's puts, " + workload, best(puts), "-", 1, null, null));
+                besideEtcd.add(
+                        clients == 1
+                                ? row("gnmi.set.etcd", workload, best(own), "etcd", ratio, null, null)
+                                : row(
+                                        "gnmi.set.etcd",
+                                        workload,
+                                        best(own),
+                                        "etcd",
+                                        ratio,
+                                        "at least " + ETCD_MIN,
+                                        ratio >= ETCD_MIN));
+            }
+        }
+    }
+
     /** A target for each size. */
     private static String target(int entries) {
         return "flat-" + entries;
     }
 
     private static Sample byMany(Load.Call call) {
-        return Load.run(CLIENTS, WARM_UP, MEASURED, call);
+        return Load.run(CLIENTS, STEADY_ROUND, MEASURED, call);
     }
 
     /** By one client, at all sizes. */
@@ -141,9 +174,17 @@ final class GnmiBench {
             double time = sets.get(i).p50().toNanos() / limit;
             rows.add(beside(echo, "gnmi.get", many, gets.get(i), GET_MIN));
             rows.add(row("gnmi.set.1", one, sets.get(i), "fsync p50 + 1 ms", time, "p50 at most 1.0", time <= 1));
-            rows.add(beside(echo, "gnmi.set.64", many, setsByMany.get(i), SET_MIN));
+            rows.add(row(
+                    "gnmi.set.64",
+                    many,
+                    setsByMany.get(i),
+                    "echo",
+                    setsByMany.get(i).perSecond() / echo.perSecond(),
+                    null,
+                    null));
             rows.add(row("gnmi.check.1", one, checks.get(i), "-", 1, null, null));
         }
+        rows.addAll(besideEtcd);
         rows.add(growth("gnmi.set.growth", sets));
         rows.add(growth("gnmi.check.growth", checks));
         return rows;

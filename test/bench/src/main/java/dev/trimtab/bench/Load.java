@@ -11,6 +11,11 @@ import java.util.stream.LongStream;
 
 /** Clients that each send their next call when the one before is answered. */
 final class Load {
+    /** A rate that has grown by less than this is steady. */
+    private static final double GROWTH = 1.03;
+
+    private static final int WARM_UPS_MAX = 15;
+
     private Load() {}
 
     /** One call. */
@@ -25,9 +30,14 @@ final class Load {
         void send(int client, int number);
     }
 
-    /** Lets {@code clients} call for {@code warmUp}, and then for {@code measured}. */
+    /** Lets {@code clients} call in rounds of {@code warmUp} until two in a row are no faster than the best before, and then for {@code measured}. */
     static Sample run(int clients, Duration warmUp, Duration measured, Call call) {
-        once(clients, warmUp, call);
+        double best = 0;
+        for (int round = 0, steady = 0; steady < 2 && round < WARM_UPS_MAX; round++) {
+            double rate = once(clients, warmUp, call).perSecond();
+            steady = rate > best * GROWTH ? 0 : steady + 1;
+            best = Math.max(best, rate);
+        }
         return once(clients, measured, call);
     }
 

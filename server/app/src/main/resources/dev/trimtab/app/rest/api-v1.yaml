@@ -589,6 +589,8 @@ paths:
       operationId: previewImport
       tags: [targets]
       summary: Read what a backend has configured, as an import would take it
+      parameters:
+        - &import-backend {name: backend, in: query, description: Which of the target's backends; needed where it has several., schema: {type: string, maxLength: 63}}
       responses:
         <<: *read-one
         '200':
@@ -617,7 +619,14 @@ paths:
       operationId: importConfiguration
       tags: [targets]
       summary: Make all that a backend has configured the configuration
-      parameters: *write-options
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/if-match'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - *import-backend
       responses: *write
   /api/v1/targets/{target}/url:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -1895,6 +1904,8 @@ components:
         time: {type: string, format: date-time, description: When that was.}
         description: {type: string, description: 'Only where one target is read, as the next one.'}
         connection: {type: object, description: 'How to reach the backend, where there is one.', additionalProperties: true}
+        backend: {type: array, description: Further backends., items: {type: object, additionalProperties: true}}
+        adapter-access: {type: object, description: 'The hosts, repositories and credentials that its adapters may use.', additionalProperties: true}
         reported: {type: string, format: date-time, description: When the backend reported its state last; left out while nothing is known from it.}
         state: {$ref: '#/components/schemas/TargetState'}
     TargetSettings:
@@ -1909,10 +1920,26 @@ components:
           type: [object, 'null']
           description: How to reach the backend; left out for a target without one.
           additionalProperties: true
+        backend: {type: [array, 'null'], description: 'Further backends, each with a `name` and the members of a connection.', items: {type: object, additionalProperties: true}}
+        adapter-access: {type: [object, 'null'], description: 'The lists `host`, `repository` and `credentials` of what its adapters may use.', additionalProperties: true}
     TargetState:
       type: object
-      description: What the server observes of the target's backend.
+      description: What the server observes of the target's backend; of several the worst.
       properties:
+        backend:
+          type: array
+          description: Each backend, where the target has more than its connection.
+          items:
+            title: BackendState
+            type: object
+            required: [name]
+            additionalProperties: true
+            properties:
+              name: {type: string}
+              connection: {type: string}
+              sync: {type: string, description: As that of the target.}
+              applied-revision: {type: string}
+              last-error: {type: string}
         connection: {type: string, enum: [none, connecting, connected]}
         sync: {type: string, enum: [none, in-sync, drifted, pending, refused, unreachable, not-verified]}
         intended-revision: {type: string}
@@ -2123,7 +2150,8 @@ components:
         model: {type: string}
         version: {type: string}
         revision: {type: integer, format: int64, description: The revision that the target came to.}
-        status: {type: string, enum: [applied, refused, superseded, pending, unreachable], description: What became of it at the backend; left out where there is none.}
+        status: {type: string, enum: [applied, refused, superseded, pending, unreachable], description: What became of it at the backend; left out where there is none. Of several backends the worst.}
+        backends: {type: array, description: 'How it stands at each backend, where the target has more than its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
         reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
         migrated: {$ref: '#/components/schemas/ApiMigrated'}

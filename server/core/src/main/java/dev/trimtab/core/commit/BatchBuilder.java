@@ -118,7 +118,8 @@ final class BatchBuilder {
         return octets > STACKED_OCTETS_MAX
                 || bytes > Built.SMALL_BYTES_MAX
                 || (!built.isEmpty() && built.getLast().candidate().isOfSystem())
-                || built.stream().anyMatch(one -> one.pending().repeats(next));
+                || (!next.key().isNone()
+                        && built.stream().anyMatch(one -> one.pending().repeats(next)));
     }
 
     /** Puts a candidate on top; false if nobody waits for it any more, or should wait until it is written. */

@@ -74,6 +74,7 @@ final class LogWriter {
     /** Whether the same request is being written. */
     boolean isWriting(PendingCommand repeated) {
         return written != null
+                && !repeated.key().isNone()
                 && written.built().stream().anyMatch(one -> one.pending().repeats(repeated));
     }
 
