@@ -50,6 +50,9 @@ class RemovedTargetTest {
                                 backlog.close(); // one look is enough
                                 return 1L;
                             }
+                            case "features" -> {
+                                return Backend.Features.NONE;
+                            }
                             case "modules" -> {
                                 return List.of();
                             }

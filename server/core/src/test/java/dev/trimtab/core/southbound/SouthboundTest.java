@@ -4,8 +4,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.authz.PathRule;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
@@ -29,6 +34,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -121,6 +127,27 @@ class SouthboundTest {
                         .map(change -> Objects.requireNonNull(change.origin()).transaction()))
                 .containsExactlyElementsOf(waiting);
         assertThat(backend().root()).isEqualTo(intended());
+    }
+
+    @Test
+    void previewIsOnlyForWhoMayReadTheWholeTarget() {
+        backend().features = new Backend.Features(false, true);
+        var dryRun =
+                new Command(TestServer.ADMIN, List.of(update("/item[name=pen]/price", "3")), "", "", Map.of(), true);
+        TargetChange change =
+                Objects.requireNonNull(server.service().commit(dryRun).targets().get(SHOP));
+        var inPart = new PolicyDecision(List.of(new PathRule(PathRule.Effect.ALLOW, Path.parse("/item[name=pen]"))));
+
+        assertThat(previews(PolicyDecision.EVERYTHING, change))
+                .extracting(BackendPreview::system)
+                .containsExactly("till");
+        assertThat(previews(inPart, change)).isEmpty();
+        assertThat(previews(PolicyDecision.NOTHING, change)).isEmpty();
+    }
+
+    private List<BackendPreview> previews(PolicyDecision rights, TargetChange change) {
+        return new BackendService(southbound, new ReadService(server.targets(), (_, _, _) -> rights), server.service())
+                .previews(TestServer.ADMIN, SHOP, change);
     }
 
     @Test

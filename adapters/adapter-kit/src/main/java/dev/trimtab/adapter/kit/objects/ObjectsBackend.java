@@ -12,6 +12,7 @@ import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.io.IOException;
@@ -43,6 +44,7 @@ public final class ObjectsBackend implements Backend {
     private static final Logger log = LoggerFactory.getLogger(ObjectsBackend.class);
 
     private final Translation translation;
+    private final boolean hasOwnState;
     private final SystemClient client;
     private final ObjectsSettings settings;
     private final Set<URI> forgotten;
@@ -126,6 +128,7 @@ public final class ObjectsBackend implements Backend {
             AllowedHosts hosts)
             throws IOException {
         this.translation = translation;
+        this.hasOwnState = overridesState(translation);
         this.client = client;
         this.settings = settings;
         this.forgotten = Set.copyOf(forgotten);
@@ -279,6 +282,35 @@ public final class ObjectsBackend implements Backend {
         JsonNode configuration = configurations.getOrDefault(target, MissingNode.getInstance());
         ObjectNode state = translation.state(ConfigNode.root(configuration), reports);
         return state.set("trimtab-adapter:systems", health.systems(target)).toString();
+    }
+
+    /** Without state of the translation's own, a subscription need not read the whole target after each change. */
+    @Override
+    public Optional<Map<dev.trimtab.model.Path, String>> stateParts(TargetId target) {
+        if (hasOwnState) {
+            return Optional.empty();
+        }
+        Map<dev.trimtab.model.Path, String> parts = new HashMap<>();
+        for (JsonNode system : health.systems(target).path("system")) {
+            var entry =
+                    new PathElement("system", Map.of("name", system.path("name").asText()));
+            parts.put(
+                    dev.trimtab.model.Path.of(new PathElement("systems"), entry),
+                    "{\"trimtab-adapter:systems\":{\"system\":[" + system + "]}}");
+        }
+        return Optional.of(parts);
+    }
+
+    private static boolean overridesState(Translation translation) {
+        try {
+            return !translation
+                    .getClass()
+                    .getMethod("state", ConfigNode.class, Map.class)
+                    .getDeclaringClass()
+                    .equals(Translation.class);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @Override

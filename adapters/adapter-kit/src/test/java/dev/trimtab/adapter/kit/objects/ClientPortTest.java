@@ -16,6 +16,7 @@ import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.fake.FakeSystems;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -215,6 +216,34 @@ class ClientPortTest {
 
         await().until(() -> health(ONE).equals("none") && disconnected.contains(ONE));
         assertThat(systems.objects(ONE, RACK)).isEmpty();
+    }
+
+    @Test
+    void inTheBackgroundAChangeOfOneOfManySystemsIsOneWriteAndOnePartOfTheState() throws Exception {
+        isBackground = true;
+        systems.silence(TWO);
+        open(NEVER);
+        int count = Scale.of(100, 1000);
+        for (int i = 0; i < count; i++) {
+            rack("r" + i, URI.create("http://s" + i), 1);
+        }
+        rack("b", TWO, 1);
+        apply(1);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> backend.stateParts(LAB).orElseThrow().values().stream()
+                        .noneMatch(part -> part.contains("waiting")));
+        var before = backend.stateParts(LAB).orElseThrow();
+
+        starting.add(URI.create("http://s7"));
+        rack("r7", URI.create("http://s7"), 2);
+        apply(2);
+
+        await().until(() -> health(URI.create("http://s7")).contains("it starts"));
+        assertThat(systems.log().stream().skip(2L * count)).containsExactly("put device 'r7'");
+        assertThat(backend.stateParts(LAB).orElseThrow().entrySet())
+                .filteredOn(part -> !part.getValue().equals(before.get(part.getKey())))
+                .extracting(part -> part.getKey().toString())
+                .containsExactly("/systems/system[name=http://s7]");
     }
 
     @Test

@@ -2,8 +2,10 @@ package dev.trimtab.adapter.kit.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.Journal;
 import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.net.URI;
@@ -35,6 +37,22 @@ class LedgerTest {
     /** The ledger as an adapter finds it that starts now. */
     private Ledger open() throws IOException {
         return new Ledger(new LedgerFile(folder.resolve("house.ledger"), List.of(LAMP)), () -> now);
+    }
+
+    @Test
+    void anEntryThatAReleaseWroteHasNoIdentifierAndCanGetOne() throws IOException {
+        new Journal(folder.resolve("house.ledger"))
+                .write("", () -> """
+                [{"kind":"lamp","endpoint":"%s","name":"%s","system":"%s","origin":"/","accepted":{},"settled":{}}]\
+                """.formatted(KITCHEN.endpoint(), KITCHEN.name(), SYSTEM));
+        Ledger ledger = open();
+        assertThat(ledger.present(SYSTEM)).containsExactly(KITCHEN);
+        assertThat(ledger.identifier(KITCHEN)).isEmpty();
+
+        ledger.identify(KITCHEN, IntNode.valueOf(7));
+        ledger.save();
+
+        assertThat(open().identifier(KITCHEN)).contains(IntNode.valueOf(7));
     }
 
     @Test
