@@ -177,7 +177,8 @@ public final class Server implements AutoCloseable {
                 config.adapters(),
                 new AdapterHost.Services(models, targets, store, store.generation(), config.credentials())));
         var connector = new GnmiConnector(config.credentials(), config.limits().messageBytesMax(), host);
-        var southbound = new Southbound(store, targets, connector, clock, NAME);
+        var southbound = new Southbound(
+                store, targets, connector, clock, NAME, config.limits().reportedLeavesMax());
         transactions.start(storage.checkpoints(), southbound::held);
         var report = new ModelReport(models, targets, clock);
         plugins.start(report);

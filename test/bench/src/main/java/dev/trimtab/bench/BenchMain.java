@@ -73,6 +73,9 @@ public final class BenchMain {
         if (isAsked(names, "workflow.")) {
             new WorkflowBench(folder).run(show);
         }
+        if (isAsked(names, "lifecycle.")) {
+            new LifecycleBench(folder).run(show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

@@ -34,6 +34,10 @@ final class Processes {
         return ServerProcess.start(serverCommand(options), folder, Map.of());
     }
 
+    static ServerProcess server(Path folder, Map<String, String> settings) {
+        return ServerProcess.start(serverCommand(), folder, settings);
+    }
+
     /** Makes a cache as {@code ./trimtab build} does, but only from a start on an empty folder; gives the option that uses it. */
     static String quickStart(Path folder) {
         String recording = "-XX:AOTConfiguration=" + folder.resolve("recording").toAbsolutePath();

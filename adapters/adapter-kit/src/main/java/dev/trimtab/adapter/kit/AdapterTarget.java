@@ -172,6 +172,7 @@ final class AdapterTarget {
             }
             if (request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount() > 0) {
                 set(request, claimed);
+                backend.awaitDeletion(id);
             }
             backend.release(id);
             file.delete();

@@ -92,6 +92,12 @@ public interface Backend extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * Called between the {@link #apply} that deletes a removed target's configuration and its {@link #release}. A backend that works in
+     * the background returns when the deletion is done, or throws after some seconds; the server then asks again.
+     */
+    default void awaitDeletion(TargetId target) throws BackendException {}
+
     /** The target was removed. What the system holds of it stays there, and is not checked, repaired or deleted any more. */
     default void release(TargetId target) {}
 

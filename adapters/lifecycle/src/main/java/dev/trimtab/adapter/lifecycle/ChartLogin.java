@@ -13,19 +13,21 @@ import java.nio.file.Path;
 record ChartLogin(URI address, String username, String password, String caFile) {
     static final String REPOSITORY = "repository";
 
-    /** A password is sent only to a server whose CA certificate is in the same folder. Source: ADR 31. */
+    /** A password is sent only over TLS. As with Git, {@code ca.crt} is optional (ADR 48). */
     static ChartLogin of(ChartRef chart, Access access) throws BackendRefusedException, IOException {
         if (chart.credentials().isEmpty()) {
             return new ChartLogin(chart.address(), "", "", "");
         }
         Path folder = access.credentials(chart.credentials());
         Path ca = folder.resolve("ca.crt").toAbsolutePath();
-        if (!"https".equals(chart.address().getScheme()) || !Files.exists(ca)) {
-            throw new BackendRefusedException("a login to " + chart.repository()
-                    + " needs TLS, and ca.crt in the credentials '" + chart.credentials() + "'");
+        if (!"https".equals(chart.address().getScheme())) {
+            throw new BackendRefusedException("a login to " + chart.repository() + " needs TLS");
         }
         return new ChartLogin(
-                chart.address(), read(folder.resolve("username")), read(folder.resolve("password")), ca.toString());
+                chart.address(),
+                read(folder.resolve("username")),
+                read(folder.resolve("password")),
+                Files.exists(ca) ? ca.toString() : "");
     }
 
     private static String read(Path file) throws IOException {

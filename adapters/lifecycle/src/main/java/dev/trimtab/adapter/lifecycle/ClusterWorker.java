@@ -78,7 +78,6 @@ final class ClusterWorker {
     private Duration pass() {
         ClusterPlan wanted = plan();
         Observation observation = observe(wanted);
-        boolean isWatched = wanted != null && deployer(wanted.destination()).isWatched();
         synchronized (this) {
             if (!Objects.equals(plan, wanted) || Thread.currentThread().isInterrupted()) {
                 return Duration.ZERO;
@@ -91,7 +90,7 @@ final class ClusterWorker {
             } else if (failure != null) {
                 host.report(name, null, failure);
             }
-            return nextPause(isWatched, failure == null);
+            return nextPause(deployers.values().stream().anyMatch(Deployer::isWatched), failure == null);
         }
     }
 
@@ -109,7 +108,11 @@ final class ClusterWorker {
 
     private Observation observe(@Nullable ClusterPlan wanted) {
         try {
-            for (Destination former : host.formerPlaces(name)) {
+            List<Destination> formerPlaces = host.formerPlaces(name);
+            if (!Objects.equals(plan(), wanted)) {
+                return Observation.NONE; // the wanted place may be among the former ones by now
+            }
+            for (Destination former : formerPlaces) {
                 clear(former);
             }
             return wanted == null

@@ -53,7 +53,7 @@ final class FluxStatus {
     }
 
     private static String withoutBuild(String version) {
-        return version.replaceFirst("\\+.*", "");
+        return version.replaceFirst("^v", "").replaceFirst("\\+.*", "");
     }
 
     private static JsonNode condition(JsonNode status, String type) {

@@ -40,6 +40,7 @@ final class Helm {
     Helm(Shared shared) {
         this.shared = shared;
         this.processes = new Semaphore(shared.settings().helmProcesses(), true);
+        HelmProcess.delete(shared.cacheFolder().resolve("helm")); // after a kill it may still hold logins
     }
 
     /** Installs or upgrades a release; does not wait for its workloads. */

@@ -94,13 +94,7 @@ final class HelmDeployer implements Deployer {
                     .addKeyValue("cluster", owner.cluster())
                     .addKeyValue("release", release.id())
                     .log("drift found, repairing it"));
-            upgrade(client, release);
-            return inspect(client, release, revisions(client, release), release.version())
-                    .orElse(new ReleaseStatus(
-                            Health.FAILED,
-                            running,
-                            "Helm has installed something else than "
-                                    + release.chart().name() + " " + release.version()));
+            return upgrade(client, release);
         } catch (BackendException e) {
             if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
                 throw silent;
@@ -153,7 +147,7 @@ final class HelmDeployer implements Deployer {
                         .thenComparing(ReleaseStatus::health));
     }
 
-    private void upgrade(KubeClient client, ReleaseSpec release) throws BackendException {
+    private ReleaseStatus upgrade(KubeClient client, ReleaseSpec release) throws BackendException {
         Failure last = failures.get(release);
         if (last != null && Instant.now().isBefore(last.retryAt())) {
             throw last.cause();
@@ -162,7 +156,13 @@ final class HelmDeployer implements Deployer {
         labels.put(Owner.DIGEST, digest(release));
         try {
             helm.upgrade(client.connection(), release, labels);
+            Optional<ReleaseStatus> status = inspect(client, release, revisions(client, release), release.version());
+            if (status.isEmpty() || status.get().health() == Health.DRIFTED) {
+                throw new BackendRefusedException("Helm succeeded, but the release is not as wanted"
+                        + status.map(found -> ": " + found.message()).orElse(""));
+            }
             failures.remove(release);
+            return status.get();
         } catch (BackendException e) {
             Duration pause = last == null
                     ? Duration.ofSeconds(2)

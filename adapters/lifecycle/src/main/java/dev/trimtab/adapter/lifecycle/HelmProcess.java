@@ -138,8 +138,14 @@ final class HelmProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        delete(folder);
+    }
+
+    static void delete(Path folder) {
         try {
-            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+            if (Files.exists(folder)) {
+                MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
         } catch (IOException e) {
             log.atWarn().addKeyValue("folder", folder).setCause(e).log("folder of Helm not deleted");
         }

@@ -47,7 +47,7 @@ record HelmRevision(
                     release.at("/info/description").asText(),
                     Instant.parse(secret.at("/metadata/creationTimestamp").asText()),
                     release.at("/chart/metadata/name").asText(),
-                    release.at("/chart/metadata/version").asText(),
+                    release.at("/chart/metadata/version").asText().replaceFirst("^v", ""),
                     release.path("config"),
                     workloads(
                             release.path("manifest").asText(),

@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.Path;
@@ -70,6 +71,16 @@ final class LifecycleBackend implements Backend {
     @Override
     public List<Remark> remarks(TargetId target) {
         return target(target).remarks();
+    }
+
+    @Override
+    public List<Preview> preview(TargetId target, Configuration configuration) {
+        return target(target).preview(configuration.json());
+    }
+
+    @Override
+    public void awaitDeletion(TargetId target) throws BackendException {
+        target(target).awaitDeletion();
     }
 
     @Override

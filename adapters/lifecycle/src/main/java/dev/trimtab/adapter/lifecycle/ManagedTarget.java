@@ -3,11 +3,15 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +32,8 @@ import org.slf4j.LoggerFactory;
 /** One target: gives each cluster that a change concerns its new plan. Thread-safe. */
 final class ManagedTarget implements ClusterWorker.Host {
     private static final Logger log = LoggerFactory.getLogger(ManagedTarget.class);
+
+    private static final Duration DELETION_WAIT = Duration.ofSeconds(5);
 
     private final LifecycleSettings settings;
     private final TargetState state;
@@ -59,17 +66,8 @@ final class ManagedTarget implements ClusterWorker.Host {
         }
         Planner before = planner;
         Planner now = before != null && before.fits(configuration) ? before : new Planner(configuration);
-        boolean isNewCatalog = !now.equals(before);
-        Map<String, Planned> changed = new TreeMap<>();
         Set<String> removed = new HashSet<>(before == null ? places.keySet() : planned.keySet());
-        for (JsonNode entry : configuration.path(Planner.MODULE + "cluster")) {
-            String name = entry.path("name").asText();
-            Planned old = planned.get(name);
-            removed.remove(name);
-            if (isNewCatalog || old == null || !old.entry().equals(entry)) {
-                changed.put(name, new Planned(entry, now.plan(entry)));
-            }
-        }
+        Map<String, Planned> changed = replan(configuration, now, removed);
         recordPlaces(changed);
         planner = now;
         Map<String, Optional<ClusterPlan>> news = takeOver(changed, removed);
@@ -77,6 +75,56 @@ final class ManagedTarget implements ClusterWorker.Host {
         updateGroups(before, now);
         news.forEach((name, plan) -> worker(name).assign(plan.orElse(null)));
         news.keySet().forEach(this::wake);
+    }
+
+    /**
+     * Plans the clusters that a configuration may concern.
+     *
+     * @param absent loses the names of the configuration's clusters
+     */
+    private Map<String, Planned> replan(JsonNode configuration, Planner now, Set<String> absent) {
+        Map<String, Planned> changed = new TreeMap<>();
+        for (JsonNode entry : configuration.path(Planner.MODULE + "cluster")) {
+            String name = entry.path("name").asText();
+            Planned old = planned.get(name);
+            absent.remove(name);
+            if (!now.equals(planner) || old == null || !old.entry().equals(entry)) {
+                changed.put(name, new Planned(entry, now.plan(entry)));
+            }
+        }
+        return changed;
+    }
+
+    synchronized List<Preview> preview(JsonNode configuration) {
+        Planner now = planner != null && planner.fits(configuration) ? planner : new Planner(configuration);
+        Set<String> removed = new HashSet<>(planned.keySet());
+        Map<String, Planned> changed = replan(configuration, now, removed);
+        return Stream.concat(changed.keySet().stream(), removed.stream())
+                .sorted()
+                .map(name -> new Preview(
+                        "cluster:" + name, PlanDifference.of(plan(planned.get(name)), plan(changed.get(name))), false))
+                .filter(preview -> !preview.text().isEmpty())
+                .toList();
+    }
+
+    private static @Nullable ClusterPlan plan(@Nullable Planned cluster) {
+        return cluster == null ? null : cluster.plan();
+    }
+
+    /** Waits until no cluster has releases of this target. */
+    synchronized void awaitDeletion() throws BackendUnavailableException {
+        long deadline = System.nanoTime() + DELETION_WAIT.toNanos();
+        try {
+            while (!places.isEmpty() && deadline - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        if (!places.isEmpty()) {
+            throw new BackendUnavailableException(
+                    places.size() + " clusters still have releases, such as " + Collections.min(places.keySet()));
+        }
     }
 
     /** A place is stored before anything is put there. */
@@ -182,6 +230,7 @@ final class ManagedTarget implements ClusterWorker.Host {
         if (rest.isEmpty()) {
             Objects.requireNonNull(workers.remove(cluster)).loop().stop();
             state.removeSystem("cluster", cluster);
+            notifyAll();
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** Makes the plans of clusters from everything in a configuration but its clusters. For one thread. */
 final class Planner {
     static final String MODULE = "trimtab-lifecycle:";
+    private static final int SHARED_MAX = 10_000;
     private static final List<String> LISTS =
             List.of("chart", "bundle", "cluster-group", "deployment", "fleet-manager", "config-repo");
 
@@ -49,6 +50,9 @@ final class Planner {
     }
 
     ClusterPlan plan(JsonNode cluster) {
+        if (shared.size() > SHARED_MAX) {
+            shared.clear();
+        }
         var destination = Destination.of(cluster, managers, repos);
         List<Placement> placements = catalog.placements(cluster);
         List<ClusterPlan.Deployment> deployments = providersFirst(placements, Placement::releases).stream()

@@ -9,6 +9,7 @@ import dev.trimtab.app.plugin.PluginConfig;
 import dev.trimtab.app.plugin.PluginTls;
 import dev.trimtab.app.policy.OpaSettings;
 import dev.trimtab.core.catalog.ModelBounds;
+import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.pluginhost.HookClient;
 import dev.trimtab.pluginhost.PluginClient;
@@ -111,6 +112,7 @@ public record ServerConfig(
      * @param tokenLifetime how long a token of the server is good; {@code token-lifetime-minutes}, default 12 h
      * @param changesHeld newest changes held for followers; {@code changes-held}, default 16,384
      * @param eventStreamsMax most streams of events at a time; {@code event-streams-max}, default 200
+     * @param reportedLeavesMax most leaves of state that one backend reports; {@code reported-leaves-max}, default 100,000
      * @param models bounds of the models that are added; {@code models-max}, {@code model-characters-max}, {@code
      *     model-sources-max}, default 100, 32 Mi and 10,000
      */
@@ -121,6 +123,7 @@ public record ServerConfig(
             Duration tokenLifetime,
             int changesHeld,
             int eventStreamsMax,
+            int reportedLeavesMax,
             ModelBounds models) {}
 
     /** The embedded defaults. */
@@ -207,6 +210,7 @@ public record ServerConfig(
                         Duration.ofMinutes(settings.number("token-lifetime-minutes", 1, 525_600, 720)),
                         settings.number("changes-held", 16, 10_000_000, 16_384),
                         settings.number("event-streams-max", 1, 10_000, 200),
+                        settings.number("reported-leaves-max", 1, 10_000_000, Southbound.REPORTED_LEAVES_DEFAULT),
                         new ModelBounds(
                                 settings.number("models-max", 0, 10_000, ModelBounds.DEFAULT.modelsMax()),
                                 settings.number(

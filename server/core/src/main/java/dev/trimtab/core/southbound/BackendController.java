@@ -60,7 +60,8 @@ final class BackendController implements Controller {
             InitialSync initialSync,
             Adoption adoption,
             Supervisor supervisor,
-            InstantSource clock) {}
+            InstantSource clock,
+            int reportedLeavesMax) {}
 
     BackendController(TargetSettings settings, String name, TargetState state, Shared shared) {
         this.id = new BackendId(settings.target(), name);
@@ -181,7 +182,13 @@ final class BackendController implements Controller {
         var observation = shared.targets()
                 .find(id.target())
                 .map(view -> new Observation(
-                        id, view.model(), shared.targets(), report, shared.clock(), shared.initialSync()));
+                        id,
+                        view.model(),
+                        shared.targets(),
+                        report,
+                        shared.clock(),
+                        shared.initialSync(),
+                        shared.reportedLeavesMax()));
         Runnable onSession = () -> {
             backlog.signal();
             Backend connected = backend.get();

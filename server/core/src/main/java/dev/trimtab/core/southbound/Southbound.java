@@ -47,6 +47,9 @@ import java.util.stream.Stream;
 
 /** Has one {@link BackendController} for each backend of each target, and hands it the target's changes. Thread-safe. */
 public final class Southbound implements Backends, AutoCloseable {
+    /** How many leaves of state one backend may report, unless a setting says otherwise. */
+    public static final int REPORTED_LEAVES_DEFAULT = 100_000;
+
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
@@ -54,6 +57,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final Targets targets;
     private final Connector connector;
     private final InstantSource clock;
+    private final int reportedLeavesMax;
     private final Mastership mastership;
     private final Outcomes outcomes;
     private final Results results;
@@ -88,6 +92,18 @@ public final class Southbound implements Backends, AutoCloseable {
      * @param holder name of this server, noted with the mastership of each target
      */
     public Southbound(ConfigStore store, Targets targets, Connector connector, InstantSource clock, String holder) {
+        this(store, targets, connector, clock, holder, REPORTED_LEAVES_DEFAULT);
+    }
+
+    /** The same, with another bound on the state that one backend reports. */
+    public Southbound(
+            ConfigStore store,
+            Targets targets,
+            Connector connector,
+            InstantSource clock,
+            String holder,
+            int reportedLeavesMax) {
+        this.reportedLeavesMax = reportedLeavesMax;
         this.targets = targets;
         this.connector = connector;
         this.clock = clock;
@@ -290,7 +306,8 @@ public final class Southbound implements Backends, AutoCloseable {
                 initialSync,
                 (target, present, operations) -> adoption.commit(target, present, operations),
                 supervisor,
-                clock);
+                clock,
+                reportedLeavesMax);
         List<BackendController> backends = settings.backends().keySet().stream()
                 .map(name -> new BackendController(settings, name, state, common))
                 .toList();

@@ -37,6 +37,7 @@ public final class Observation {
     private final StateReport report;
     private final InstantSource clock;
     private final InitialSync initialSync;
+    private final int leavesMax;
     private long session;
 
     public Observation(
@@ -45,7 +46,9 @@ public final class Observation {
             Targets targets,
             StateReport report,
             InstantSource clock,
-            InitialSync initialSync) {
+            InitialSync initialSync,
+            int leavesMax) {
+        this.leavesMax = leavesMax;
         this.id = id;
         this.model = model;
         this.targets = targets;
@@ -68,7 +71,9 @@ public final class Observation {
         try {
             if (hasState(model.root())) {
                 initialSync.awaitEnd();
-                new ReportSubscription(backend, now, Path.ROOT, () -> new Reported(id, model, targets, clock)).begin();
+                new ReportSubscription(
+                                backend, now, Path.ROOT, () -> new Reported(id, model, targets, clock, leavesMax))
+                        .begin();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

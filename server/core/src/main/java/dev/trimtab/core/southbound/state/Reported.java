@@ -33,14 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state that one target's backend reports: the newest value of each leaf, and no more leaves than {@value #LEAVES_MAX}.
+ * The state that one target's backend reports: the newest value of each leaf, and no more leaves than a setting allows.
  *
  * <p>However many values come, the target shows the newest about {@value #PACE_MILLIS} ms later, in one step. Nothing of this is in the log
  * or in the feed. Thread-safe.
  */
 final class Reported implements ReportListener {
-    static final int LEAVES_MAX = 100_000;
-
     private static final Logger log = LoggerFactory.getLogger(Reported.class);
     private static final long PACE_MILLIS = 50;
     private static final JsonWriter.Options STATE = new JsonWriter.Options(true, false, Content.STATE, 0);
@@ -49,14 +47,17 @@ final class Reported implements ReportListener {
     private final LoadedModel model;
     private final Targets targets;
     private final InstantSource clock;
+    private final int leavesMax;
     private DataTree tree;
     /** What came since the target was shown last; null if nothing did. */
     private @Nullable TreeDraft draft;
 
     private int leaves;
+    private boolean wasFull;
     private boolean ended;
 
-    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock) {
+    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock, int leavesMax) {
+        this.leavesMax = leavesMax;
         this.backend = backend;
         this.model = model;
         this.targets = targets;
@@ -121,7 +122,14 @@ final class Reported implements ReportListener {
     private void putLeaf(TreeDraft now, Path path, Value value) {
         Instance leaf = PathResolver.resolve(model, path);
         if (now.read(leaf.id()).isEmpty()) {
-            if (leaves == LEAVES_MAX) {
+            if (leaves == leavesMax) {
+                if (!wasFull) {
+                    log.atWarn()
+                            .addKeyValue("target", backend)
+                            .addKeyValue("leaves", leaves)
+                            .log("reported state is incomplete; raise the setting reported-leaves-max");
+                }
+                wasFull = true;
                 return;
             }
             leaves++;

@@ -26,7 +26,7 @@ public final class SystemsBehind implements ReportListener {
     static final Path SYSTEMS = Path.parse("/" + MODULE + ":systems");
 
     private static final Logger log = LoggerFactory.getLogger(SystemsBehind.class);
-    private static final int SYSTEMS_MAX = 1000;
+    private static final int SYSTEMS_MAX = 20_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, Map<String, String>> systems = new TreeMap<>();

@@ -1,0 +1,50 @@
+package dev.trimtab.adapter.lifecycle;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What a change would do to one cluster, for a dry run. It shows no values, and does not tell whether a secret is the same. */
+final class PlanDifference {
+    private PlanDifference() {}
+
+    /** One line for each release that changes; empty if none does. A plan is null where there is no such cluster. */
+    static String of(@Nullable ClusterPlan before, @Nullable ClusterPlan after) {
+        boolean stays = before != null && after != null && before.destination().isSamePlace(after.destination());
+        Map<String, ReleaseSpec> old = byId(before);
+        Map<String, ReleaseSpec> now = byId(after);
+        List<String> lines = new ArrayList<>();
+        old.forEach((id, release) -> {
+            if (!stays || !now.containsKey(id)) {
+                lines.add("uninstall " + name(release));
+            }
+        });
+        now.forEach((id, release) -> {
+            ReleaseSpec was = stays ? old.get(id) : null;
+            if (was == null) {
+                lines.add("install " + name(release) + ": " + release.chart().name() + " " + release.version());
+            } else if (!was.version().equals(release.version())) {
+                lines.add("upgrade " + name(release) + " from " + was.version() + " to " + release.version());
+            } else if (!was.chart().equals(release.chart())
+                    || (!was.equals(release)
+                            && !was.values().masked().equals(release.values().masked()))) {
+                lines.add("upgrade " + name(release) + " with other values or another chart");
+            }
+        });
+        return String.join("\n", lines);
+    }
+
+    private static Map<String, ReleaseSpec> byId(@Nullable ClusterPlan plan) {
+        Map<String, ReleaseSpec> releases = new TreeMap<>();
+        if (plan != null) {
+            plan.releases().forEach(release -> releases.put(release.id(), release));
+        }
+        return releases;
+    }
+
+    private static String name(ReleaseSpec release) {
+        return release.namespace() + "/" + release.name();
+    }
+}

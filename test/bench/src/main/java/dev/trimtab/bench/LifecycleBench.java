@@ -1,0 +1,167 @@
+package dev.trimtab.bench;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.fixtures.kubernetes.SimulatedClusters;
+import dev.trimtab.fixtures.server.ServerProcess;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** What a fleet costs the server. The server has a process of its own; the simulated clusters are in this one. */
+final class LifecycleBench {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String EDGE = "/lifecycle/v1.0.x/edge";
+    private static final String TARGET = "/system/v1.0.x/system/system/targets/target/edge";
+    private static final int FEW = 10;
+    private static final double RATIO_MAX = 2;
+    private static final double HEAP_MEGABYTES_MAX = 100;
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+    private final Path folder;
+    private final int many;
+    private final List<String> bundles;
+    private final int changes;
+
+    LifecycleBench(Path folder) {
+        this(folder, 1000, 20, 100);
+    }
+
+    /** @param changes as many again come first, and do not count; both together at most 20 for each bundle */
+    LifecycleBench(Path folder, int clusters, int bundles, int changes) {
+        this.folder = folder;
+        this.many = clusters;
+        this.bundles = IntStream.range(0, bundles)
+                .mapToObj(number -> "bundle-" + number)
+                .toList();
+        this.changes = changes;
+    }
+
+    /** @param times from the request until the cluster's state says that the new version is ready */
+    private record Cost(Sample times, double megabytes) {
+        double millis() {
+            return times.p50().toNanos() / 1e6;
+        }
+    }
+
+    void run(Consumer<Row> show) {
+        Cost few = measure("few", FEW);
+        Cost cost = measure("many", many);
+        String workload = many + " clusters, " + bundles.size() + " bundles";
+        double ratio = cost.millis() / few.millis();
+        show.accept(new Row(
+                "lifecycle.change",
+                workload,
+                cost.millis(),
+                "ms",
+                cost.times(),
+                FEW + " clusters",
+                ratio,
+                "at most 2.0",
+                ratio <= RATIO_MAX));
+        double share = cost.megabytes() / HEAP_MEGABYTES_MAX;
+        show.accept(new Row(
+                "lifecycle.heap", workload, cost.megabytes(), "MB", null, "100 MB", share, "at most 1.0", share <= 1));
+    }
+
+    private Cost measure(String name, int count) {
+        try (var clusters = new SimulatedClusters(count);
+                ServerProcess server = Processes.server(
+                        folder.resolve("lifecycle-" + name), Map.of("reported-leaves-max", "1000000"));
+                var rest = new Rest(server)) {
+            ObjectNode target =
+                    JSON.createObjectNode().put("model", "lifecycle").put("version", "1.0.0");
+            target.putObject("connection").put("adapter", "lifecycle");
+            target.putObject("adapter-access").set("host", JSON.valueToTree(clusters.hosts()));
+            rest.send("PUT", TARGET, target.toString());
+            long empty = server.heapBytes();
+            rest.send(
+                    "PUT",
+                    "/api/v1/targets/edge/data?path=/",
+                    clusters.configuration(bundles).toString());
+            clusters.names().forEach(cluster -> rest.awaitReady(cluster, bundles.getLast(), "1.0.0"));
+            await(() -> rest.send("GET", TARGET + "/state/sync", "").contains("in-sync"));
+            long[] nanos = new long[changes];
+            for (int i = 0; i < 2 * changes; i++) {
+                int pair = i % (FEW * bundles.size());
+                String version = SimulatedClusters.VERSIONS.get(1 + i / (FEW * bundles.size()));
+                nanos[i % changes] = change(rest, clusters.names().get(pair % FEW), bundles.get(pair / FEW), version);
+            }
+            return new Cost(Sample.ofOneByOne(nanos), (server.heapBytes() - empty) / 1e6);
+        }
+    }
+
+    private static long change(Rest rest, String cluster, String bundle, String version) {
+        long start = System.nanoTime();
+        rest.send("PUT", EDGE + "/cluster/" + cluster + "/deployment/" + bundle, "{\"version\":\"" + version + "\"}");
+        rest.awaitReady(cluster, bundle, version);
+        return System.nanoTime() - start;
+    }
+
+    private static void await(BooleanSupplier condition) {
+        Instant deadline = Instant.now().plus(TIMEOUT);
+        while (!condition.getAsBoolean()) {
+            if (Instant.now().isAfter(deadline)) {
+                throw new IllegalStateException("the clusters did not become ready");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+        }
+    }
+
+    /** The administrator's client. */
+    private static final class Rest implements AutoCloseable {
+        private final HttpClient client = HttpClient.newHttpClient();
+        private final int port;
+        private String authorization;
+
+        Rest(ServerProcess server) {
+            port = server.restPort();
+            authorization = "Basic "
+                    + Base64.getEncoder()
+                            .encodeToString(("admin:" + server.password()).getBytes(StandardCharsets.UTF_8));
+            authorization = "Bearer "
+                    + send("POST", "/api/v1/login", "").replaceFirst("(?s).*\"token\" *: *\"([^\"]+)\".*", "$1");
+        }
+
+        void awaitReady(String cluster, String bundle, String version) {
+            await(() -> {
+                String state = send("GET", EDGE + "/cluster/" + cluster + "/state/deployment/" + bundle, "");
+                return state.contains("\"health\":\"ready\"")
+                        && state.contains("\"running-version\":\"" + version + "\"");
+            });
+        }
+
+        /** Only a read may fail: state is not there at once. */
+        String send(String method, String path, String body) {
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                    .header("Authorization", authorization)
+                    .method(method, BodyPublishers.ofString(body))
+                    .build();
+            HttpResponse<String> response =
+                    client.sendAsync(request, BodyHandlers.ofString()).join();
+            if (response.statusCode() >= 300 && !(method.equals("GET") && response.statusCode() == 404)) {
+                throw new IllegalStateException(path + " answered " + response.statusCode() + ": " + response.body());
+            }
+            return response.body();
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+}
