@@ -15,6 +15,8 @@ export const routes: Routes = [
       { path: 'new-target', title: 'New target', loadComponent: () => import('./pages/targets/new-target').then(m => m.NewTarget) },
       { path: 'targets/:target', loadComponent: () => import('./pages/configuration/configuration').then(m => m.ConfigurationPage) },
       { path: 'targets/:target/backend', title: 'Backend', loadComponent: () => import('./pages/backend/backend').then(m => m.BackendPage) },
+      { path: 'targets/:target/site/:view', title: 'Site', loadComponent: () => import('./pages/site/site').then(m => m.SitePage) },
+      { path: 'targets/:target/versions', title: 'Versions and health', loadComponent: () => import('./pages/lifecycle/versions').then(m => m.VersionsPage) },
       { path: 'targets/:target/edit', title: 'Edit', loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/new', title: 'New', data: { isNew: true }, loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/paste', title: 'Paste rows', loadComponent: () => import('./pages/paste/paste').then(m => m.PastePage) },

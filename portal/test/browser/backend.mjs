@@ -22,6 +22,11 @@ export class Backend {
     return Backend.start(['-jar', file('adapters/sd-core/target/trimtab-sd-core.jar'), '--listen', '127.0.0.1:0', '--data', folder], /SD-Core adapter at \S+:(\d+)/);
   }
 
+  /** Ten clusters under Fleet; `at` is JSON with the `hosts` to allow and their `configuration`. */
+  static clusters(...bundles) {
+    return Backend.start(demo('kubernetes.SimulatedClustersMain', ...bundles), /simulated clusters: (.+)/);
+  }
+
   static async start(args, ready) {
     const java = process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/java` : 'java';
     const backend = new Backend();
@@ -42,8 +47,13 @@ export class Backend {
   }
 
   /** Changes a device behind the back of the server. */
-  async configure(target, path, value) {
-    this.process.stdin.write(`${target} ${path} ${JSON.stringify(value)}\n`);
+  configure(target, path, value) {
+    return this.command(`${target} ${path} ${JSON.stringify(value)}`);
+  }
+
+  /** Writes a line to its console. */
+  async command(line) {
+    this.process.stdin.write(`${line}\n`);
     await this.told(/^configured$/);
   }
 

@@ -1,10 +1,9 @@
 // Every page is for everyone: axe finds nothing, and it fits into a phone.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { afterEach, before, describe, it } from 'node:test';
+import { findings } from './accessibility.mjs';
 import { Portal } from './server.mjs';
 
-const AXE = readFileSync(new URL(import.meta.resolve('axe-core')), 'utf8');
 const SITE = '/site[site-id=berlin]';
 const SLICE = `${SITE}/slice[slice-id=video]`;
 /** What is on the page when it is ready, where that is not its first card. */
@@ -42,21 +41,6 @@ let portal;
 before(async () => (portal = await Portal.start()), { timeout: 180_000 });
 afterEach(() => portal.leave());
 
-/** Right after such a change, Chromium tells the old colours of some elements. */
-function drawAnew() {
-  const root = document.documentElement;
-  root.hidden = true;
-  root.getBoundingClientRect();
-  root.hidden = false;
-}
-
-/** What axe finds, each with an element that it is about, and how much too wide the page is. */
-async function check(page) {
-  const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  const { violations } = await page.evaluate(() => globalThis.axe.run(document, { resultTypes: ['violations'] }));
-  return [...(wide > 0 ? [`${wide} pixels too wide`] : []), ...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 300)}`)];
-}
-
 /** A workflow that has failed, so that there is something to see of it. */
 async function fail() {
   const input = '{schema: {document: {type: object, properties: {target: {type: string, x-choose: targets}, places: {type: array, items: {type: string}}}}}}';
@@ -72,17 +56,11 @@ describe('every page', () => {
     await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations });
     const instance = await fail();
     const page = await portal.signedIn('targets', { reducedMotion: 'reduce' });
-    await page.addInitScript(AXE);
     const found = {};
     for (const [path, ready] of Object.entries({ ...PAGES, 'new-workflow/tour': 'tt-input-field', [`workflows/${instance}`]: 'tt-drawing' })) {
       await page.goto(`${portal.url}/portal/${path}`);
       await page.locator(`main ${ready ?? ':is(.card, form)'}`).first().waitFor({ timeout: 20_000 });
-      for (const [width, colorScheme] of [[360, 'dark'], [1280, 'light']]) {
-        await page.setViewportSize({ width, height: 860 });
-        await page.emulateMedia({ colorScheme });
-        await page.evaluate(drawAnew);
-        for (const finding of await check(page)) (found[`${finding} (${width}, ${colorScheme})`] ??= []).push(path);
-      }
+      for (const finding of await findings(page)) (found[finding] ??= []).push(path);
     }
     await portal.request('POST', `/api/v1/workflow-instances/${instance}/cancel`, { reason: 'seen' });
     assert.deepEqual(found, {});

@@ -58,6 +58,11 @@ export class Targets {
     return (await this.http.get(url('/api/v1/targets'), {}, signal)).targets;
   }
 
+  /** The names of the adapters that come with the server. */
+  async adapters(signal?: AbortSignal): Promise<string[]> {
+    return (await this.http.get(url('/api/v1/version'), undefined, signal)).adapters.map(({ name }) => name);
+  }
+
   drift(name: string, signal?: AbortSignal): Promise<Drift> {
     return this.http.get(url('/api/v1/targets/{target}/drift', { target: name }), undefined, signal);
   }

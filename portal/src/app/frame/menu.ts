@@ -10,6 +10,7 @@ import { entryTitle } from '../model/names';
 import { nameOf } from '../model/objects';
 import { entryOf, formatPath, isEntry, Path } from '../model/path';
 import { keysOf, Schema } from '../model/schema';
+import { viewsOf } from '../model/views';
 import { Icon } from '../ui/icon';
 import { pageOf } from '../ui/place-link';
 import { renewal } from '../ui/renewal';
@@ -75,8 +76,9 @@ export class Menu {
   private readonly model = resource({
     params: () => this.target(),
     loader: async ({ params: target, abortSignal }) => {
-      const root = await this.schemas.get(await this.targets.get(target, abortSignal), '/');
-      return { root, ...mainLists(root) };
+      const found = await this.targets.get(target, abortSignal);
+      const root = await this.schemas.get(found, '/');
+      return { name: found.model, root, ...mainLists(root) };
     },
   });
   /** The outermost entry that the page is in, or was last: what is in it has a place in the menu too. */
@@ -113,6 +115,7 @@ export class Menu {
     return this.known().map(({ name, path, lists }) => ({
       name,
       page: pageOf(this.target()!, path),
+      views: viewsOf(this.model.value()!.name, path.length > 0).map(view => ({ name: view.name, link: ['/targets', this.target()!, ...view.route] })),
       lists: lists.map(list => ({ ...list, page: pageOf(this.target()!, list.path), count: counts?.get(formatPath(list.path)), isActive: this.isActive(list.path) })),
     }));
   });
@@ -133,7 +136,7 @@ export class Menu {
     const shown = names(this.place.at()?.path ?? []);
     const covers = (path: Path) => names(path).every((name, index) => name === shown[index]);
     const innermost = this.known().flatMap(section => section.lists).filter(({ path }) => covers(path)).sort((a, b) => b.path.length - a.path.length)[0];
-    return this.place.isShown() && innermost?.path === list;
+    return this.place.isShown() && !this.place.isView() && innermost?.path === list;
   }
 }
 

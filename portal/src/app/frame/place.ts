@@ -3,6 +3,7 @@ import { toSignal } from '@angular/core/rxjs-interop';
 import { NavigationEnd, Router } from '@angular/router';
 import { filter, map, startWith } from 'rxjs';
 import { parsePath, Path } from '../model/path';
+import { isView } from '../model/views';
 
 export interface At {
   target: string;
@@ -26,6 +27,9 @@ export class Place {
   readonly at = linkedSignal<At | null, At | null>({ source: this.present, computation: (present, previous) => present ?? previous?.value ?? remembered() });
   /** Whether the page shows it now. */
   readonly isShown = computed(() => this.present() !== null);
+
+  /** Whether the page is one of a model's own views, which has its own place in the menu. */
+  readonly isView = computed(() => isView(this.router.parseUrl(this.url()).root.children['primary']?.segments[2]?.path));
 
   constructor() {
     effect(() => sessionStorage.setItem(KEY, this.at()?.target ?? ''));

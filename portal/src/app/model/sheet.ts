@@ -25,13 +25,18 @@ function whole(field: Field): string {
 /** The file, in the form that spreadsheets open with a double click. */
 export function sheetOf(fields: Field[], entries: unknown[]): string {
   const rows = entries.map(entry => fields.map(field => cellOf(valueAt(entry, field.key), field.schema)));
-  return '\ufeff' + [headersOf(fields), ...rows].map(row => row.map(escaped).join(',') + '\r\n').join('');
+  return csvOf([headersOf(fields), ...rows]);
+}
+
+/** Rows of texts as such a file. */
+export function csvOf(rows: string[][]): string {
+  return '\ufeff' + rows.map(row => row.map(cell => escaped(harmless(cell))).join(',') + '\r\n').join('');
 }
 
 function cellOf(value: unknown, schema: Schema): string {
-  if (schema['x-yang-kind'] !== 'leaf-list') return harmless(toText(value));
+  if (schema['x-yang-kind'] !== 'leaf-list') return toText(value);
   const texts = ((value as unknown[] | undefined) ?? []).map(toText);
-  return harmless(texts.some(text => text.includes(',')) ? texts.join('\n') + '\n' : texts.join(', '));
+  return texts.some(text => text.includes(',')) ? texts.join('\n') + '\n' : texts.join(', ');
 }
 
 /** A spreadsheet would run a text that looks like a formula, whoever wrote it. An apostrophe before it stops that. */

@@ -4,7 +4,7 @@ import { Router, RouterLink } from '@angular/router';
 import { Edit, Operation } from '../../api/change-sets';
 import { Events, isAbout } from '../../api/events';
 import { writeAccess } from '../../api/rights';
-import { Found, SYSTEM, SystemState, Targets, TARGETS } from '../../api/targets';
+import { Found, State, SYSTEM, SystemState, Targets, TARGETS } from '../../api/targets';
 import { Basket } from '../../basket/basket';
 import { inSentence, label, plural, withoutModule } from '../../model/names';
 import { child, formatPath } from '../../model/path';
@@ -86,13 +86,22 @@ export class BackendPage {
 
   protected readonly isNew = computed(() => this.shown()?.revision === 0);
   protected readonly reason = computed(() => (this.shown()?.state?.sync === 'in-sync' ? '' : this.shown()?.state?.['last-error']?.replace(/^[A-Z_]+: /, '')));
-  private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { address?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean });
+  private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean });
   /** Then it has nothing but what it got from here. */
-  protected readonly isExclusive = computed(() => this.connection().exclusive);
-  protected readonly where = computed(() => `At ${this.connection().address}, port ${this.connection().port}`);
+  protected readonly isExclusive = computed(() => this.connection().exclusive || this.connection().adapter || this.backends().length);
+  protected readonly where = computed(() => (this.backends().length ? 'Each backend gets every change, and has its own outcome' : whereIs(this.connection())));
+  /** Of a target that has more than its connection. */
+  protected readonly backends = computed(() =>
+    (this.shown()?.state?.backend ?? [])
+      .map(state => {
+        const settings = this.shown()?.backend?.find(one => one['name'] === state.name) ?? this.connection();
+        return { name: state.name, state: state as State, where: whereIs(settings) };
+      })
+      .sort((a, b) => a.name.localeCompare(b.name)),
+  );
   protected readonly consequence = computed(() => CONSEQUENCES[this.connection().drift ?? 'correct']);
   protected readonly pace = computed(() => {
-    const seconds = this.connection()['drift-interval'] ?? 0;
+    const seconds = this.connection()['drift-interval'] ?? 300;
     return seconds % 60 ? `every ${seconds} seconds` : seconds === 60 ? 'every minute' : `every ${seconds / 60} minutes`;
   });
 
@@ -133,6 +142,11 @@ export class BackendPage {
       await this.router.navigate(['/changes']);
     });
   }
+}
+
+/** Empty for somebody who may not read the settings. */
+function whereIs({ adapter, address, port }: Record<string, unknown>): string {
+  return adapter ? `The adapter ${adapter}, inside the server` : address ? `At ${address}, port ${port}` : '';
 }
 
 /** What a configuration consists of: "system", "12 interfaces". A container that only holds a list is that list. */

@@ -14,6 +14,10 @@ interface Answers {
   name: string;
   model: string;
   description: string;
+  /** Inside the server; empty for none. */
+  adapter: string;
+  /** That the adapter may call. */
+  hosts: string;
   /** Of its backend; empty for none. */
   address: string;
   port: string;
@@ -38,9 +42,10 @@ export class NewTarget {
   protected readonly models = resource({
     loader: async ({ abortSignal }) => (await this.api.list(abortSignal)).filter(model => model.name !== SYSTEM).reverse(),
   });
+  protected readonly adapters = resource({ loader: ({ abortSignal }) => this.targets.adapters(abortSignal) });
   /** The target that this one is a copy of. */
   readonly from = input('');
-  private readonly value = signal<Answers>({ name: '', model: '', description: '', address: '', port: '9339', tls: true, exclusive: false });
+  private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, exclusive: false });
   protected readonly target = form(
     this.value,
     path => {
@@ -65,12 +70,14 @@ export class NewTarget {
     });
   }
 
-  private async add({ name, model, description, address, port, tls, exclusive }: Answers): Promise<void> {
+  private async add({ name, model, description, adapter, hosts, address, port, tls, exclusive }: Answers): Promise<void> {
     const [kind, version] = model.split(' ');
     const path = formatPath([...['system', 'targets'].map(step => ({ name: step, keys: {} })), { name: 'target', keys: { name } }]);
     await this.attempt.run(async () => {
       const connection = { address, port: Number(port), tls, exclusive };
-      const value = { model: kind, version, ...(description ? { description } : {}), ...(address ? { connection } : {}) };
+      const host = hosts.split(/[\s,]+/).filter(Boolean);
+      const backend = adapter ? { connection: { adapter }, ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
+      const value = { model: kind, version, ...(description ? { description } : {}), ...backend };
       await this.basket.add([{ operation: 'create', target: SYSTEM, path, value }, ...(await this.copied(name))]);
       await this.router.navigate(['/changes']);
     });

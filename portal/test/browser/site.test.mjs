@@ -1,0 +1,57 @@
+// The example site of the model provisioning, as those who build it see it.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, afterEach, before, it } from 'node:test';
+import { findings } from './accessibility.mjs';
+import { home, Portal } from './server.mjs';
+
+const DATA = '/api/v1/targets/sites/data';
+/** Of each view: something that it shows, and a line of its export. */
+const VIEWS = {
+  'Rack view': [/\d+ of 42 units are free/, /^rack1,\d+,2,front,/m],
+  'Cable list': ['ens1f0', /,bmc,.*,port\d+,/],
+  'Address plan': ['Block 10.0.0.0/22', /^admin,10\.0\.0\.0\/25,1,10\.0\.0\.\d+,10\.0\.0\.126,\d+,free,/m],
+  'Bill of materials': ['Example Systems R100', /^7,Example Systems R100,R100-2Q,/m],
+};
+let portal;
+
+before(
+  async () => {
+    portal = await Portal.start();
+    await portal.request('POST', '/api/v1/targets', { name: 'sites', model: 'provisioning', version: '1.0.0' });
+    const site = JSON.parse(readFileSync(join(home, 'yang/provisioning/1.0.0/examples/site.json'), 'utf8'));
+    await portal.request('PUT', DATA, site, 'application/yang-data+json');
+  },
+  { timeout: 180_000 },
+);
+afterEach(() => portal.leave());
+after(() => portal.request('DELETE', '/api/v1/targets/sites'));
+
+it('shows, prints and exports each view of a site', async () => {
+  const page = await portal.signedIn('targets/sites');
+  const menu = page.getByRole('navigation', { name: 'Main' });
+  for (const [name, [shown, exported]] of Object.entries(VIEWS)) {
+    await menu.getByRole('link', { name }).click();
+    await page.getByRole('heading', { name: `${name} of Berlin plant` }).waitFor();
+    await page.getByText(shown).first().waitFor();
+    assert.deepEqual(await findings(page, width => portal.picture(page, `${name} ${width}`)), []);
+
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Export' }).click();
+    assert.match(readFileSync(await (await download).path(), 'utf8'), exported);
+
+    await page.emulateMedia({ media: 'print' });
+    assert.deepEqual([await menu.isVisible(), await page.getByText(shown).first().isVisible()], [false, true]);
+    await page.emulateMedia({ media: 'screen' });
+  }
+});
+
+it('shows an address as taken when somebody else takes it', async () => {
+  const page = await portal.signedIn('targets/sites/site/addresses?path=/site[name=berlin]');
+  await page.getByText('Block 10.0.0.0/22').waitFor();
+  const reservation = { name: 'printer', prefix: 'admin', ip: '10.0.0.100' };
+  await portal.request('PUT', `${DATA}?path=/site[name=berlin]/reservation[name=printer]`, reservation);
+  await page.getByText('printer (reserved)').waitFor();
+  await page.getByText('10.0.0.101 to 10.0.0.126').waitFor();
+});
