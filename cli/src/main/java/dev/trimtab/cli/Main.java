@@ -26,6 +26,7 @@ import dev.trimtab.cli.history.TransactionsCommand;
 import dev.trimtab.cli.history.WatchCommand;
 import dev.trimtab.cli.local.LocalCommands;
 import dev.trimtab.cli.model.ModelsCommand;
+import dev.trimtab.cli.rollout.RolloutCommand;
 import dev.trimtab.cli.target.AccountingCommand;
 import dev.trimtab.cli.target.DriftCommand;
 import dev.trimtab.cli.target.ImportCommand;
@@ -157,6 +158,7 @@ public final class Main implements Callable<Integer> {
         commands.put("transactions", () -> new TransactionsCommand(terminal));
         commands.put("audit", () -> new AuditCommand(terminal));
         commands.put("workflows", () -> WorkflowsCommand.of(terminal));
+        commands.put("rollout", () -> RolloutCommand.of(terminal));
         commands.put("watch", () -> new WatchCommand(terminal));
         commands.put("users", () -> AccountsCommand.users(terminal));
         commands.put("service-accounts", () -> AccountsCommand.serviceAccounts(terminal));

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = Effect.Request.class, name = "request"),
     @JsonSubTypes.Type(value = Effect.Child.class, name = "child"),
     @JsonSubTypes.Type(value = Effect.Timer.class, name = "timer"),
-    @JsonSubTypes.Type(value = Effect.News.class, name = "news")
+    @JsonSubTypes.Type(value = Effect.News.class, name = "news"),
+    @JsonSubTypes.Type(value = Effect.Call.class, name = "call")
 })
 public sealed interface Effect {
 
@@ -86,13 +87,24 @@ public sealed interface Effect {
      * A request to another system.
      *
      * @param output as the language has it: raw, content or response
+     * @param credentials the name of an entry of {@code /system/workflows/credentials}; null for none
      */
     record Request(
             String method,
             String uri,
             JsonNode headers,
             @Nullable JsonNode body,
-            String output) implements Effect {}
+            String output,
+            @Nullable String credentials)
+            implements Effect {}
+
+    /**
+     * A function that the server polls until it has an answer.
+     *
+     * @param memo what the function remembers between polls; an empty object at first
+     * @param waitingFor for people; empty before the first poll
+     */
+    record Call(String function, JsonNode arguments, JsonNode memo, String waitingFor) implements Effect {}
 
     /**
      * Another workflow.

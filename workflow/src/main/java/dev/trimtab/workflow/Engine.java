@@ -70,6 +70,14 @@ public final class Engine {
         return with(state, new State.Pending(pending.number(), pending.since(), effect, pending.made()));
     }
 
+    /** The same with what the pending function has to remember. */
+    public static State remember(State state, JsonNode memo, String waitingFor) {
+        State.Pending pending = Objects.requireNonNull(state.pending());
+        var before = (Effect.Call) pending.effect();
+        var effect = new Effect.Call(before.function(), before.arguments(), memo, waitingFor);
+        return with(state, new State.Pending(pending.number(), pending.since(), effect, pending.made()));
+    }
+
     private static State with(State state, State.Pending pending) {
         return new State(
                 state.status(),
@@ -114,7 +122,10 @@ public final class Engine {
      */
     public static State abort(State state, Problem problem) {
         State.Pending pending = state.pending();
-        boolean isUnderWay = pending != null && (pending.made() || pending.effect() instanceof Effect.Request);
+        boolean isUnderWay = pending != null
+                && (pending.made()
+                        || pending.effect() instanceof Effect.Request
+                        || pending.effect() instanceof Effect.Call);
         return new State(
                 State.Status.FAILED,
                 state.input(),

@@ -2,6 +2,7 @@ package dev.trimtab.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code call} can call, with the arguments of each. */
@@ -34,22 +37,49 @@ final class Functions {
             "http",
             Set.of("method", "endpoint", "headers", "body", "query", "output"));
 
+    /** The functions that become an {@link Effect.Call}. */
+    private static final Map<String, Signature> POLLED = Map.of(
+            "jenkins.build",
+                    new Signature(
+                            List.of("url", "job", "within"),
+                            List.of("credentials", "parameters", "optional-parameters")),
+            "source.check", new Signature(List.of("target", "chart", "version"), List.of()),
+            "rollout.plan", new Signature(List.of("request"), List.of()),
+            "rollout.start-wave", new Signature(List.of("rollout", "wave"), List.of()),
+            "rollout.soak", new Signature(List.of("rollout"), List.of()),
+            "rollout.finish", new Signature(List.of("rollout"), List.of()),
+            "rollout.catch-up", new Signature(List.of("rollout", "within"), List.of()),
+            "rollout.go-back", new Signature(List.of("rollout"), List.of()),
+            "rollout.await-back", new Signature(List.of("rollout"), List.of()));
+
+    private record Signature(List<String> required, List<String> optional) {
+        Set<String> all() {
+            return Stream.concat(required.stream(), optional.stream()).collect(Collectors.toSet());
+        }
+    }
+
     private Functions() {}
 
     /** Notes what is wrong with a call, as far as it can be known before it is made. */
     static void check(String function, Yaml name, Yaml with, Faults faults) {
+        Signature polled = POLLED.get(function);
+        if (polled != null) {
+            faults.allow(with, polled.all(), "a call of " + function);
+            polled.required().forEach(one -> faults.require(with, one));
+            return;
+        }
         Set<String> known = ARGUMENTS.get(function);
         if (known == null) {
             faults.add(
                     name,
                     "'" + function + "' is no function; known are "
-                            + ARGUMENTS.keySet().stream().sorted().toList());
+                            + Stream.concat(ARGUMENTS.keySet().stream(), POLLED.keySet().stream())
+                                    .sorted()
+                                    .toList());
             return;
         }
         faults.allow(with, known, "a call of " + function);
-        with.member("endpoint")
-                .filter(Yaml::isObject)
-                .ifPresent(endpoint -> faults.allow(endpoint, Set.of("uri"), "an endpoint"));
+        with.member("endpoint").filter(Yaml::isObject).ifPresent(endpoint -> checkEndpoint(endpoint, faults));
         faults.requireOneOf(with, "content", List.of("config", "state", "all"));
         faults.requireOneOf(with, "outcome", List.of("applied"));
         faults.requireOneOf(with, "output", List.of("content", "raw", "response"));
@@ -78,6 +108,14 @@ final class Functions {
             }
             default -> List.of("method", "endpoint").forEach(one -> faults.require(with, one));
         }
+    }
+
+    private static void checkEndpoint(Yaml endpoint, Faults faults) {
+        faults.allow(endpoint, Set.of("uri", "authentication"), "an endpoint");
+        endpoint.member("authentication").ifPresent(authentication -> {
+            faults.allow(authentication, Set.of("use"), "an authentication, which only names credentials,");
+            faults.require(authentication, "use");
+        });
     }
 
     private static void checkOperation(Yaml operation, Faults faults) {
@@ -115,6 +153,10 @@ final class Functions {
                                         : condition(value, faults);
                             default -> faults.template(value);
                         }));
+        with.member("endpoint")
+                .flatMap(endpoint -> endpoint.member("authentication"))
+                .flatMap(authentication -> authentication.member("use"))
+                .ifPresent(name -> arguments.put("credentials", faults.template(name)));
         return new Template.Members(arguments);
     }
 
@@ -162,11 +204,21 @@ final class Functions {
                             text(with, "question"),
                             now.plus(time(with, "within", dialect)),
                             flag(with, "exclude-requester"));
-                default -> request(with);
+                case "http" -> request(with);
+                default -> call(function, with, dialect);
             };
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.validation(function + ": " + e.getMessage()));
         }
+    }
+
+    /** {@code within} is handed on in the form that {@link Duration#parse} reads. */
+    private static Effect call(String function, JsonNode with, Dialect dialect) {
+        ObjectNode arguments = JsonNodeFactory.instance.objectNode().setAll((ObjectNode) with);
+        if (with.has("within")) {
+            arguments.put("within", time(with, "within", dialect).toString());
+        }
+        return new Effect.Call(function, arguments, JsonNodeFactory.instance.objectNode(), "");
     }
 
     private static String text(JsonNode with, String name) {
@@ -273,7 +325,8 @@ final class Functions {
                 uri + query,
                 object(with, "headers"),
                 with.get("body"),
-                with.path("output").asText("content"));
+                with.path("output").asText("content"),
+                with.has("credentials") ? text(with, "credentials") : null);
     }
 
     private static String encoded(String text) {

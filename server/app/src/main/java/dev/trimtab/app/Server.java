@@ -3,6 +3,7 @@ package dev.trimtab.app;
 import dev.trimtab.app.adapter.AdapterHost;
 import dev.trimtab.app.adapter.Adapters;
 import dev.trimtab.app.audit.AuditLog;
+import dev.trimtab.app.ci.CredentialFiles;
 import dev.trimtab.app.gnmi.GnmiServer;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.CredentialVerifier;
@@ -16,6 +17,7 @@ import dev.trimtab.app.policy.PolicyAuthorizer;
 import dev.trimtab.app.raft.RaftConfigStore;
 import dev.trimtab.app.raft.RaftSettings;
 import dev.trimtab.app.rest.RestServer;
+import dev.trimtab.app.rollout.RolloutSteps;
 import dev.trimtab.app.southbound.GnmiConnector;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
@@ -187,7 +189,15 @@ public final class Server implements AutoCloseable {
         var history = new History(store, targets, models, authorizer);
         var changeSets = new ChangeSets(store, transactions, reads, clock);
         var workflows = new Workflows(
-                new WorkflowServices(store, targets, transactions, reads, southbound::drives, clock),
+                new WorkflowServices(
+                        store,
+                        targets,
+                        transactions,
+                        reads,
+                        southbound::drives,
+                        clock,
+                        RolloutSteps.functions(),
+                        new CredentialFiles(config.credentials())),
                 models,
                 authorizer);
         var edges = new Edges(

@@ -55,7 +55,7 @@ public final class Configurations {
         return values;
     }
 
-    static JsonNode json(VisibleTarget target, Match match, Content content) {
+    public static JsonNode json(VisibleTarget target, Match match, Content content) {
         try {
             return JSON.readTree(
                     target.json(match, new JsonWriter.Options(false, content != Content.CONFIG, content, 0)));
@@ -72,7 +72,7 @@ public final class Configurations {
         }
     }
 
-    static TargetId target(String name) {
+    public static TargetId target(String name) {
         try {
             return new TargetId(name);
         } catch (IllegalArgumentException e) {
@@ -80,7 +80,7 @@ public final class Configurations {
         }
     }
 
-    static List<Operation> operations(Effect.Change change) {
+    public static List<Operation> operations(Effect.Change change) {
         return change.operations().stream().map(Configurations::operation).toList();
     }
 

@@ -120,7 +120,7 @@ public final class DefinitionCheck implements Plugin {
                         && one.workflow().equals(name)
                         && one.version().equals(version))
                 .count();
-        if (before != null && running > 0) {
+        if (running > 0 && (before != null || !BuiltIn.ROLLOUT_TEXT.equals(after))) {
             return List.of(violation(node.path(), running + " instances run in this version; add another version"));
         }
         return after == null

@@ -2,7 +2,6 @@ package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
@@ -11,6 +10,7 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Definition;
@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ public final class Definitions {
     private static final Logger log = LoggerFactory.getLogger(Definitions.class);
     private static final Path ALL = Path.parse("/system/workflows/workflow[name=*][version=*]");
     private static final Path HOSTS = Path.parse("/system/workflows/http-host");
+    private static final String CREDENTIALS_NAME = "[a-zA-Z0-9_][a-zA-Z0-9_.\\-]{0,62}";
     private static final JsonWriter.Options PLAIN = new JsonWriter.Options(false, true, Content.CONFIG, 0);
     private static final Comparator<Workflow> BY_VERSION = Comparator.comparing(
             workflow -> Arrays.stream(workflow.version().split("\\."))
@@ -65,6 +67,15 @@ public final class Definitions {
         return known().hosts();
     }
 
+    /** The origins to which credentials may be sent; empty if no workflow may use them. */
+    Set<String> origins(String credentials) {
+        var system = new VisibleTarget(targets.require(TargetId.SYSTEM), Visibility.ALL);
+        Path origins = HOSTS.parent()
+                .child(new PathElement("credentials", Map.of("name", credentials)))
+                .child("origin");
+        return credentials.matches(CREDENTIALS_NAME) ? texts(system, origins) : Set.of();
+    }
+
     private Known known() {
         TargetView system = targets.require(TargetId.SYSTEM);
         Known present = known;
@@ -82,15 +93,15 @@ public final class Definitions {
                 .flatMap(match -> workflow(seen.json(match, PLAIN), before, parsed).stream())
                 .sorted(Comparator.comparing(Workflow::name).thenComparing(BY_VERSION.reversed()))
                 .toList();
-        return new Known(system.snapshot().revision(), workflows, hosts(seen), parsed);
+        return new Known(system.snapshot().revision(), workflows, texts(seen, HOSTS), parsed);
     }
 
-    private Set<String> hosts(VisibleTarget system) {
-        Set<String> hosts = new HashSet<>();
-        system.find(HOSTS, Content.CONFIG, false)
+    private Set<String> texts(VisibleTarget system, Path leafList) {
+        Set<String> texts = new HashSet<>();
+        system.find(leafList, Content.CONFIG, false)
                 .forEach(match -> read(system.json(match, PLAIN))
-                        .forEach(host -> hosts.add(host.asText().toLowerCase(Locale.ROOT))));
-        return Set.copyOf(hosts);
+                        .forEach(one -> texts.add(one.asText().toLowerCase(Locale.ROOT))));
+        return Set.copyOf(texts);
     }
 
     private JsonNode read(byte[] text) {
@@ -110,12 +121,7 @@ public final class Definitions {
                 definition = load(yaml);
             }
             parsed.put(yaml, definition);
-            Set<String> groups = new HashSet<>();
-            entry.path("group").forEach(group -> groups.add(group.asText()));
-            ObjectNode settings = json.createObjectNode();
-            entry.path("setting").forEach(one -> settings.set(one.path("name").asText(), one.path("value")));
-            return Optional.of(
-                    new Workflow(definition, entry.path("enabled").asBoolean(true), Set.copyOf(groups), settings));
+            return Optional.of(Workflow.of(definition, entry));
         } catch (FaultyDefinitionException e) {
             log.atError().setCause(e).log("a workflow that was accepted can no longer be read");
             return Optional.empty();
@@ -134,8 +140,9 @@ public final class Definitions {
         return definition;
     }
 
+    /** A configured workflow hides the built-in one of the same name and version. */
     Optional<Workflow> find(String name, String version) {
-        return all().stream()
+        return Stream.concat(all().stream(), Stream.of(BuiltIn.ROLLOUT))
                 .filter(one -> one.name().equals(name) && one.version().equals(version))
                 .findFirst();
     }
@@ -149,7 +156,10 @@ public final class Definitions {
     }
 
     Optional<Workflow> startable(String name) {
-        return startable().stream().filter(one -> one.name().equals(name)).findFirst();
+        boolean isConfigured = all().stream().anyMatch(one -> one.name().equals(name));
+        return (isConfigured ? startable().stream() : Stream.of(BuiltIn.ROLLOUT))
+                .filter(one -> one.name().equals(name))
+                .findFirst();
     }
 
     Workflow require(String name, String version) {

@@ -3,6 +3,7 @@ package dev.trimtab.workflow.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
@@ -36,18 +37,18 @@ final class DryRun {
     private final Workflow workflow;
     private final Engine engine;
     private final String by;
-    private final HttpCalls requests;
+    private final Runner runner;
     private final List<Operation> operations = new ArrayList<>();
     private final List<Workflows.Planned> transactions = new ArrayList<>();
     private final List<String> assumed = new ArrayList<>();
     private @Nullable Preview preview;
 
-    DryRun(WorkflowServices parts, Workflow workflow, Engine engine, String by, HttpCalls requests) {
+    DryRun(WorkflowServices parts, Workflow workflow, Engine engine, String by, Runner runner) {
         this.parts = parts;
         this.workflow = workflow;
         this.engine = engine;
         this.by = by;
-        this.requests = requests;
+        this.runner = runner;
     }
 
     Workflows.Plan play(JsonNode input) {
@@ -70,6 +71,7 @@ final class DryRun {
         return switch (effect) {
             case Effect.Read read -> Engine.Answer.of(Configurations.read(target(read.target()), read));
             case Effect.Change change -> change(change);
+            case Effect.Call call -> call(call);
             case Effect.Condition condition -> {
                 assumed.add("'" + condition.query() + "' holds at " + condition.where());
                 EventFilter.Place last = condition.places().getLast();
@@ -81,7 +83,7 @@ final class DryRun {
             case Effect.Timer timer ->
                 assume("it waits until " + timer.until(), "at", timer.until().toString());
             case Effect.Request request -> {
-                requests.requireAllowed(request);
+                runner.requests().requireAllowed(request);
                 assumed.add(request.method() + " " + request.uri() + " succeeds without an answer");
                 yield Engine.Answer.of(NullNode.getInstance());
             }
@@ -93,6 +95,22 @@ final class DryRun {
                 assumed.add("an event comes that says nothing");
                 yield Engine.Answer.of(JsonNodeFactory.instance.arrayNode());
             }
+        };
+    }
+
+    private Engine.Answer call(Effect.Call call) throws ProblemException {
+        Instant now = parts.clock().instant();
+        var invocation =
+                new StepFunction.Invocation("dry-run", call.arguments(), call.memo(), now, now, this::target, true);
+        return switch (runner.function(call.function()).poll(invocation)) {
+            case StepFunction.Done done -> Engine.Answer.of(done.value());
+            case StepFunction.Wait wait -> {
+                assumed.add("it has waited for " + wait.waitingFor());
+                yield Engine.Answer.of(wait.memo());
+            }
+            case StepFunction.Commit commit ->
+                Engine.Answer.of(commit.value()
+                        .setAll((ObjectNode) change(commit.change()).value()));
         };
     }
 

@@ -20,18 +20,20 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 
 /**
  * Calls other systems over HTTP: only those that {@code /system/workflows/http-host} names, so that nobody reaches what only the server can
- * reach by writing or starting a workflow. Thread-safe.
+ * reach by writing or starting a workflow. A call with credentials goes only to the origins that are listed for them. Thread-safe.
  */
 final class HttpCalls implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -40,17 +42,27 @@ final class HttpCalls implements AutoCloseable {
     /** The request is sent again after the next start. */
     private static final Failure STOPS = new Failure.Unavailable("the server", Duration.ofSeconds(1));
 
-    private final Supplier<Set<String>> hosts;
+    private static final Login ANONYMOUS = new Login("", "", false, Optional.empty());
+
+    private final Definitions definitions;
+    private final Login.Source logins;
     private final ObjectMapper json = new ObjectMapper();
-    private final HttpClient client = HttpClient.newBuilder()
-            .connectTimeout(Duration.ofSeconds(10))
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .build();
+    private final HttpClient client = builder().build();
     private volatile boolean closed;
 
-    /** @param hosts that may be called, such as {@code example.org} or {@code 10.0.0.7:8080} */
-    HttpCalls(Supplier<Set<String>> hosts) {
-        this.hosts = hosts;
+    /** An answer in which the credentials of the request are masked. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Response(int status, Map<String, List<String>> headers, byte[] body) {}
+
+    HttpCalls(Definitions definitions, Login.Source logins) {
+        this.definitions = definitions;
+        this.logins = logins;
+    }
+
+    private static HttpClient.Builder builder() {
+        return HttpClient.newBuilder()
+                .connectTimeout(Duration.ofSeconds(10))
+                .followRedirects(HttpClient.Redirect.NEVER);
     }
 
     /**
@@ -60,18 +72,24 @@ final class HttpCalls implements AutoCloseable {
      * @throws ProblemException for an answer that is no success, if there is none, and for a host that may not be called
      */
     JsonNode send(Effect.Request request, String key) throws ProblemException {
-        requireAllowed(request);
+        Response response = exchange(request, key);
+        if (response.status() >= 300) {
+            throw failed(
+                    response.status(), request, "the answer is " + response.status() + ": " + text(response.body()));
+        }
+        return answer(request, response, response.body());
+    }
+
+    /** The same, but an answer with any status is returned. */
+    Response exchange(Effect.Request request, String key) throws ProblemException {
+        Login login = login(request);
+        HttpRequest http = http(request, key, login);
+        Optional<HttpClient> own =
+                login.tls().map(tls -> builder().sslContext(tls).build());
         CompletableFuture<HttpResponse<byte[]>> answer =
-                client.sendAsync(http(request, key), BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX));
+                own.orElse(client).sendAsync(http, BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX));
         try {
-            HttpResponse<byte[]> response = answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            if (response.statusCode() >= 300) {
-                throw failed(
-                        response.statusCode(),
-                        request,
-                        "the answer is " + response.statusCode() + ": " + text(response.body()));
-            }
-            return answer(request, response, response.body());
+            return redacted(answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS), login);
         } catch (TimeoutException _) {
             answer.cancel(true);
             throw failed(504, request, "the answer took longer than " + TIMEOUT.toSeconds() + " s");
@@ -79,28 +97,57 @@ final class HttpCalls implements AutoCloseable {
             if (closed) {
                 throw STOPS.asException();
             }
-            throw failed(503, request, "there is no answer of at most " + BYTES_MAX + " bytes: " + e.getCause());
+            throw failed(
+                    503,
+                    request,
+                    "there is no answer of at most " + BYTES_MAX + " bytes: "
+                            + login.redact(String.valueOf(e.getCause())));
         } catch (InterruptedException _) {
             answer.cancel(true);
             Thread.currentThread().interrupt();
             throw STOPS.asException();
+        } finally {
+            own.ifPresent(HttpClient::shutdownNow);
         }
     }
 
-    /** @throws ProblemException if its host may not be called */
+    private static Response redacted(HttpResponse<byte[]> response, Login login) {
+        Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        response.headers()
+                .map()
+                .forEach((name, values) ->
+                        headers.put(name, values.stream().map(login::redact).toList()));
+        String bytes = new String(response.body(), StandardCharsets.ISO_8859_1); // keeps every byte; secrets are ASCII
+        return new Response(response.statusCode(), headers, login.redact(bytes).getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** @throws ProblemException if the request may not be sent, or its credentials cannot be read */
+    Login login(Effect.Request request) throws ProblemException {
+        requireAllowed(request);
+        return request.credentials() == null ? ANONYMOUS : logins.read(request.credentials());
+    }
+
+    /** @throws ProblemException if its host may not be called, or may not get its credentials */
     void requireAllowed(Effect.Request request) throws ProblemException {
         URI uri = uri(request);
+        String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
         String host = String.valueOf(uri.getHost()).toLowerCase(Locale.ROOT);
-        int usual = "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
+        int usual = scheme.equals("https") ? 443 : 80;
         int port = uri.getPort() == -1 ? usual : uri.getPort();
-        Set<String> allowed = hosts.get();
-        if (!allowed.contains(host + ":" + port) && !(port == usual && allowed.contains(host))) {
-            String named = port == usual ? host : host + ":" + port;
+        String named = port == usual ? host : host + ":" + port;
+        String credentials = request.credentials();
+        String prefix = credentials == null ? "" : scheme + "://";
+        Set<String> allowed = credentials == null ? definitions.httpHosts() : definitions.origins(credentials);
+        if (!allowed.contains(prefix + host + ":" + port) && !allowed.contains(prefix + named)) {
             throw new ProblemException(Problem.standard(
                     "authorization",
                     403,
-                    "workflows may not call " + named
-                            + "; an administrator can add it to /system/workflows/http-host"));
+                    credentials == null
+                            ? "workflows may not call " + named
+                                    + "; an administrator can add it to /system/workflows/http-host"
+                            : "the credentials '" + credentials + "' may not be sent to " + prefix + named
+                                    + "; an administrator can add it to /system/workflows/credentials[name="
+                                    + credentials + "]/origin"));
         }
     }
 
@@ -117,7 +164,7 @@ final class HttpCalls implements AutoCloseable {
                 Problem.standard("communication", status, request.method() + " " + request.uri() + ": " + reason));
     }
 
-    private HttpRequest http(Effect.Request request, String key) throws ProblemException {
+    private HttpRequest http(Effect.Request request, String key, Login login) throws ProblemException {
         try {
             JsonNode body = request.body();
             HttpRequest.Builder http = HttpRequest.newBuilder(uri(request))
@@ -133,13 +180,14 @@ final class HttpCalls implements AutoCloseable {
             request.headers()
                     .properties()
                     .forEach(one -> http.setHeader(one.getKey(), one.getValue().asText()));
+            login.authorization().ifPresent(value -> http.setHeader("Authorization", value));
             return http.build();
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.standard("configuration", 400, "this is no request: " + e.getMessage()));
         }
     }
 
-    private JsonNode answer(Effect.Request request, HttpResponse<?> response, byte[] body) throws ProblemException {
+    private JsonNode answer(Effect.Request request, Response response, byte[] body) throws ProblemException {
         if (request.output().equals("raw")) {
             return TextNode.valueOf(Base64.getEncoder().encodeToString(body));
         }
@@ -152,8 +200,8 @@ final class HttpCalls implements AutoCloseable {
             return content;
         }
         ObjectNode headers = json.createObjectNode();
-        response.headers().map().forEach((name, values) -> headers.put(name, String.join(", ", values)));
-        ObjectNode whole = json.createObjectNode().put("statusCode", response.statusCode());
+        response.headers().forEach((name, values) -> headers.put(name, String.join(", ", values)));
+        ObjectNode whole = json.createObjectNode().put("statusCode", response.status());
         whole.putObject("request")
                 .put("method", request.method())
                 .put("uri", request.uri())
@@ -162,7 +210,7 @@ final class HttpCalls implements AutoCloseable {
         return whole.set("content", content);
     }
 
-    private JsonNode content(byte[] body) {
+    JsonNode content(byte[] body) {
         try {
             JsonNode node = json.readTree(body);
             return node.isMissingNode() ? json.nullNode() : node;

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsKey whether no other one is started for the same object after its end, until what started it is over
  * @param dialect that it began with, and keeps
  * @param cause what has led to it
+ * @param pause null unless somebody has paused it
  */
 public record Instance(
         String id,
@@ -32,13 +33,23 @@ public record Instance(
         boolean keepsKey,
         State state,
         Dialect dialect,
-        Cause cause) {
+        Cause cause,
+        @Nullable Pause pause) {
+
+    /** While it lasts, the instance takes no step. */
+    public record Pause(String by, String reason, Instant since) {}
 
     public Instance { // a record of data format 2 has neither
         dialect = Objects.requireNonNullElse(dialect, Dialect.ORIGINAL);
         cause = Objects.requireNonNullElse(cause, Cause.by(by));
     }
 
+    Instance paused(@Nullable Pause next) {
+        return new Instance(
+                id, workflow, version, by, key, started, ended, parent, heard, keepsKey, state, dialect, cause, next);
+    }
+
+    /** A pause ends when the instance ends, or begins to be undone. */
     Instance with(State next, Instant now) {
         return new Instance(
                 id,
@@ -53,18 +64,32 @@ public record Instance(
                 keepsKey,
                 next,
                 dialect,
-                cause);
+                cause,
+                next.status().isEnd() || next.undoing() != state.undoing() ? null : pause);
     }
 
     Instance heard(long transaction) {
         return new Instance(
-                id, workflow, version, by, key, started, ended, parent, transaction, keepsKey, state, dialect, cause);
+                id,
+                workflow,
+                version,
+                by,
+                key,
+                started,
+                ended,
+                parent,
+                transaction,
+                keepsKey,
+                state,
+                dialect,
+                cause,
+                pause);
     }
 
     /** The same, started by something that backends report about an object. */
     Instance about(String object, boolean keeps) {
         return new Instance(
-                id, workflow, version, by, object, started, ended, parent, heard, keeps, state, dialect, cause);
+                id, workflow, version, by, object, started, ended, parent, heard, keeps, state, dialect, cause, pause);
     }
 
     /** The id of the instance that a step of another one starts. */

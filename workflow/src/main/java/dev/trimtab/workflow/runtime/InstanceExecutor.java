@@ -3,6 +3,7 @@ package dev.trimtab.workflow.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
@@ -77,16 +78,16 @@ final class InstanceExecutor {
     boolean steer(Decision decision) {
         State.Pending pending = state.pending();
         State next = decision.of(engine, state, now());
-        if (next.undoing()
-                && !state.undoing()
-                && pending != null
-                && pending.made()
-                && pending.effect() instanceof Effect.Change) {
+        if (next.undoing() && !state.undoing() && pending != null && isCommitted(pending)) {
             // The change is committed and its answer was never noted, as after a crash. It has to be undone too.
             next = decision.of(engine, answer(engine.retry(state, now()), earlier(pending)), now());
         }
         state = next;
         return save();
+    }
+
+    private static boolean isCommitted(State.Pending pending) {
+        return pending.made() && (pending.effect() instanceof Effect.Change || pending.effect() instanceof Effect.Call);
     }
 
     /**
@@ -100,7 +101,7 @@ final class InstanceExecutor {
             known = answer.known();
             saveAnswer();
         });
-        while (state.status() == State.Status.RUNNING) {
+        while (state.status() == State.Status.RUNNING && kept.instance().pause() == null) {
             Effect effect = Objects.requireNonNull(state.pending()).effect();
             long before = parts.transactions().shown();
             State next = attempt(state.pending());
@@ -188,7 +189,7 @@ final class InstanceExecutor {
     /** Fails the next step. A change that is committed has not failed: it is not made again, and it can be undone. */
     private State refuse(State from, Problem problem) {
         State.Pending pending = from.pending();
-        if (pending == null || !pending.made() || !(pending.effect() instanceof Effect.Change)) {
+        if (pending == null || !isCommitted(pending)) {
             return engine.refuse(from, problem, now());
         }
         State after = answer(from, earlier(pending));
@@ -203,7 +204,8 @@ final class InstanceExecutor {
         try {
             return switch (pending.effect()) {
                 case Effect.Read read -> engine.answer(state, Engine.Answer.of(read(read)), now());
-                case Effect.Change change -> change(pending, change);
+                case Effect.Change change -> change(pending, change, false);
+                case Effect.Call call -> call(pending, call);
                 case Effect.Outcome outcome -> outcome(outcome);
                 case Effect.Condition condition -> condition(condition);
                 case Effect.Request request -> request(pending, request);
@@ -249,13 +251,41 @@ final class InstanceExecutor {
     }
 
     private JsonNode read(Effect.Read read) {
-        Principal principal = workflow.principal();
-        return Configurations.read(
-                parts.reads().read(principal, Action.READ, Configurations.target(read.target())), read);
+        return Configurations.read(visible(read.target()), read);
+    }
+
+    private @Nullable State call(State.Pending pending, Effect.Call call) throws ProblemException {
+        if (pending.made()) {
+            return answer(state, earlier(pending));
+        }
+        var invocation = new StepFunction.Invocation(
+                key(pending), call.arguments(), call.memo(), pending.since(), now(), this::visible, false);
+        return switch (runner.function(call.function()).poll(invocation)) {
+            case StepFunction.Done done ->
+                engine.answer(state, new Engine.Answer(done.value(), State.Result.DONE, 0, done.note()), now());
+            case StepFunction.Wait wait -> {
+                state = Engine.remember(state, wait.memo(), wait.waitingFor());
+                yield sleep(now().plus(wait.delay()));
+            }
+            case StepFunction.Commit commit -> {
+                State before = state;
+                try { // the memo of a call that is made is its answer
+                    state = Engine.remember(state, commit.value(), "");
+                    yield change(pending, commit.change(), commit.isUndo());
+                } finally {
+                    state = before;
+                }
+            }
+        };
+    }
+
+    private VisibleTarget visible(String target) {
+        return parts.reads().read(workflow.principal(), Action.READ, Configurations.target(target));
     }
 
     /** The transaction and the state in which it is made are one entry of the log. */
-    private @Nullable State change(State.Pending pending, Effect.Change change) throws ProblemException {
+    private @Nullable State change(State.Pending pending, Effect.Change change, boolean isUndo)
+            throws ProblemException {
         if (pending.made()) {
             return answer(state, earlier(pending));
         }
@@ -263,7 +293,7 @@ final class InstanceExecutor {
         requireRoom(made, answer(state, Long.MAX_VALUE));
         runner.crashes().survived(kept.instance().id());
         try {
-            CommitResult result = parts.transactions().commit(command(pending, change, made));
+            CommitResult result = parts.transactions().commit(command(pending, change, made, isUndo));
             kept = instances.find(made).orElseThrow();
             // If the transaction was made by an earlier attempt, the instance may be further already.
             return made.isIn(kept.record())
@@ -277,7 +307,8 @@ final class InstanceExecutor {
                 kept = present;
                 return kept.instance().state();
             }
-            if (change.undone() != 0 && e.failure() instanceof Failure.Conflict) {
+            if ((change.undone() != 0 || pending.effect() instanceof Effect.Call)
+                    && e.failure() instanceof Failure.Conflict) {
                 return sleep(now().plus(PAUSE)); // a target has changed just now, perhaps elsewhere
             }
             throw e;
@@ -292,7 +323,7 @@ final class InstanceExecutor {
         }
     }
 
-    private Command command(State.Pending pending, Effect.Change change, Instances.Encoded made) {
+    private Command command(State.Pending pending, Effect.Change change, Instances.Encoded made, boolean isUndo) {
         Principal principal = workflow.principal();
         String comment = comment(change.comment());
         Command wanted = change.undone() == 0
@@ -312,7 +343,7 @@ final class InstanceExecutor {
                 wanted.expected(),
                 false,
                 instances.replacement(kept, made),
-                wanted.isUndo());
+                isUndo || wanted.isUndo());
     }
 
     /** The id of the instance whose step has an idempotency key. */
@@ -334,10 +365,11 @@ final class InstanceExecutor {
     }
 
     private State answer(State from, long transaction) {
-        JsonNode value = JsonNodeFactory.instance
-                .objectNode()
-                .put("transaction", transaction == 0 ? null : transaction)
-                .put("changed", transaction != 0);
+        ObjectNode value = JsonNodeFactory.instance.objectNode();
+        if (Objects.requireNonNull(from.pending()).effect() instanceof Effect.Call call) {
+            value.setAll((ObjectNode) call.memo());
+        }
+        value.put("transaction", transaction == 0 ? null : transaction).put("changed", transaction != 0);
         return engine.answer(
                 from,
                 transaction == 0
@@ -424,9 +456,7 @@ final class InstanceExecutor {
     private Finding find(Effect.Condition condition) throws ProblemException {
         JsonNode value = NullNode.getInstance();
         for (EventFilter.Place place : condition.places()) {
-            VisibleTarget seen =
-                    parts.reads().read(workflow.principal(), Action.READ, Configurations.target(place.target()));
-            value = Configurations.value(seen, Configurations.path(place.path()), Content.ALL);
+            value = Configurations.value(visible(place.target()), Configurations.path(place.path()), Content.ALL);
             if (!engine.holds(state, place, value)) {
                 return new Finding(false, place.path() + " of " + place.target(), value);
             }

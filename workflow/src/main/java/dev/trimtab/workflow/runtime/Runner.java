@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +57,7 @@ final class Runner implements Controller, AutoCloseable {
     private final Instances instances;
     private final Rights rights;
     private final HttpCalls requests;
+    private final StepFunction jenkins;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("trimtab-workflow-clock").factory());
@@ -106,7 +108,8 @@ final class Runner implements Controller, AutoCloseable {
         this.definitions = definitions;
         this.instances = instances;
         this.rights = rights;
-        this.requests = new HttpCalls(definitions::httpHosts);
+        this.requests = new HttpCalls(definitions, parts.logins());
+        this.jenkins = new JenkinsBuild(requests);
         clock.setRemoveOnCancelPolicy(true);
         clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.watches = List.of(
@@ -124,6 +127,15 @@ final class Runner implements Controller, AutoCloseable {
 
     HttpCalls requests() {
         return requests;
+    }
+
+    StepFunction function(String name) throws ProblemException {
+        StepFunction function =
+                name.equals("jenkins.build") ? jenkins : parts.functions().get(name);
+        if (function == null) {
+            throw new ProblemException(Problem.standard("runtime", 501, "this server has no function " + name));
+        }
+        return function;
     }
 
     CrashGuard crashes() {
@@ -236,7 +248,8 @@ final class Runner implements Controller, AutoCloseable {
                 false,
                 state,
                 workflow.definition().dialect(),
-                start.cause());
+                start.cause(),
+                null);
     }
 
     /**
@@ -496,6 +509,19 @@ final class Runner implements Controller, AutoCloseable {
      * @throws FailureException with {@code NotFound}, or {@code FailedPrecondition} if the instance is not in a state for it
      */
     Instance steer(String id, Check check, InstanceExecutor.Decision decision) {
+        return alter(id, check, kept -> turn(kept).steer(decision));
+    }
+
+    /** Pauses an instance between two steps, or with null resumes it. */
+    Instance pause(String id, Check check, Instance.@Nullable Pause pause) {
+        return alter(
+                id,
+                check,
+                kept -> instances.commit(instances.replacement(
+                        kept, instances.encode(kept.instance().paused(pause)))));
+    }
+
+    private Instance alter(String id, Check check, Predicate<Instances.Kept> alteration) {
         Lock lock = locks.get(id);
         steered.add(id);
         lock.lock();
@@ -503,7 +529,7 @@ final class Runner implements Controller, AutoCloseable {
             steered.remove(id);
             Instances.Kept kept = instances.find(id).orElseThrow(() -> Workflows.notFound(id));
             check.of(kept.instance());
-            if (!change(id, kept.record().version(), () -> turn(kept).steer(decision))) {
+            if (!change(id, kept.record().version(), () -> alteration.test(kept))) {
                 throw new Failure.FailedPrecondition("instance " + id + " has changed meanwhile; look at it again")
                         .asException();
             }

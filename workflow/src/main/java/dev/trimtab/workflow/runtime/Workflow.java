@@ -1,10 +1,13 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.workflow.Definition;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -23,6 +26,15 @@ public record Workflow(Definition definition, boolean enabled, Set<String> group
         static Id of(Instance instance) {
             return new Id(instance.workflow(), instance.version());
         }
+    }
+
+    /** @param entry of {@code /system/workflows/workflow} */
+    static Workflow of(Definition definition, JsonNode entry) {
+        Set<String> groups = new HashSet<>();
+        entry.path("group").forEach(group -> groups.add(group.asText()));
+        ObjectNode settings = JsonNodeFactory.instance.objectNode();
+        entry.path("setting").forEach(one -> settings.set(one.path("name").asText(), one.path("value")));
+        return new Workflow(definition, entry.path("enabled").asBoolean(true), Set.copyOf(groups), settings);
     }
 
     Id id() {

@@ -266,10 +266,7 @@ public final class Workflows implements AutoCloseable {
             throw new Failure.Malformed(Path.ROOT, "an idempotency key has at most " + KEY_CHARS_MAX + " characters")
                     .asException();
         }
-        String id = Hashing.sha256()
-                .hashString(principal.subject() + "\n" + key, StandardCharsets.UTF_8)
-                .toString()
-                .substring(0, KEYED_ID_CHARS);
+        String id = keyedId(principal, key);
         try {
             if (instances.find(id).isEmpty()) {
                 return Optional.of(start(id, principal, name, version, input));
@@ -283,6 +280,18 @@ public final class Workflows implements AutoCloseable {
                 .filter(earlier -> earlier.workflow().equals(name)
                         && (version == null || earlier.version().equals(version))
                         && instances.hasInput(earlier, input));
+    }
+
+    /** Whether an idempotency key has started an instance that is still kept. */
+    public boolean hasStarted(Principal principal, String key) {
+        return instances.find(keyedId(principal, key)).isPresent();
+    }
+
+    private static String keyedId(Principal principal, String key) {
+        return Hashing.sha256()
+                .hashString(principal.subject() + "\n" + key, StandardCharsets.UTF_8)
+                .toString()
+                .substring(0, KEYED_ID_CHARS);
     }
 
     private Instance start(String id, Principal principal, String name, @Nullable String version, JsonNode input) {
@@ -312,7 +321,7 @@ public final class Workflows implements AutoCloseable {
         }
         var facts = new Engine.Facts("dry-run", parts.clock().instant(), principal.subject(), workflow.settings());
         var engine = new Engine(workflow.definition(), facts);
-        return new DryRun(parts, workflow, engine, principal.subject(), runner.requests()).play(input);
+        return new DryRun(parts, workflow, engine, principal.subject(), runner).play(input);
     }
 
     /** Does the step again at which an instance has failed. */
@@ -324,6 +333,41 @@ public final class Workflows implements AutoCloseable {
     public Instance skip(Principal principal, String id, String reason) {
         String note = "skipped by " + principal.subject() + ": " + reason(reason);
         return steer(principal, id, State.Status.FAILED, (engine, state, now) -> engine.skip(state, note, now));
+    }
+
+    /** Keeps an instance from taking another step until it is resumed. Its timeouts keep running. */
+    public Instance pause(Principal principal, String id, String reason) {
+        var pause = new Instance.Pause(
+                principal.subject(), reason(reason), parts.clock().instant());
+        requireSteering(principal, of(require(principal, id)));
+        return runner.pause(
+                id,
+                instance -> {
+                    if (instance.state().status() != State.Status.RUNNING || instance.pause() != null) {
+                        throw new Failure.FailedPrecondition("instance " + id
+                                        + (instance.pause() == null ? " is not running" : " is paused already"))
+                                .asException();
+                    }
+                },
+                pause);
+    }
+
+    /** Ends a pause. */
+    public Instance resume(Principal principal, String id) {
+        requireSteering(principal, of(require(principal, id)));
+        return runner.pause(
+                id,
+                instance -> {
+                    if (instance.pause() == null) {
+                        throw new Failure.FailedPrecondition("instance " + id + " is not paused").asException();
+                    }
+                },
+                null);
+    }
+
+    /** Throws unless {@code principal} may start the newest version of a workflow */
+    public void requireStartable(Principal principal, String name) {
+        startable(principal, name, null);
     }
 
     /**

@@ -49,8 +49,10 @@ import dev.trimtab.app.rest.transaction.PastResource;
 import dev.trimtab.app.rest.transaction.TransactionJson;
 import dev.trimtab.app.rest.transaction.TransactionResource;
 import dev.trimtab.app.rest.transaction.TransactionWrites;
+import dev.trimtab.app.rest.workflow.RolloutResource;
 import dev.trimtab.app.rest.workflow.WorkflowInstanceResource;
 import dev.trimtab.app.rest.workflow.WorkflowResource;
+import dev.trimtab.app.rollout.Rollouts;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
@@ -65,6 +67,7 @@ import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import io.javalin.util.JavalinException;
 import jakarta.servlet.DispatcherType;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
@@ -368,6 +371,15 @@ public final class RestServer implements AutoCloseable {
         routes.post(one + "/skip", session.administers(instances::skip));
         routes.post(one + "/cancel", session.administers(instances::cancel));
         routes.post(one + "/approval", session.administers(instances::decide));
+        var rollouts = new RolloutResource(
+                new Rollouts(services.workflows(), services.reads(), services.transactions(), InstantSource.system()));
+        routes.add(
+                "/api/v1/rollouts",
+                Map.of(GET, session.known(rollouts::list), POST, session.administers(rollouts::start)));
+        routes.get("/api/v1/rollouts/{id}", session.known(rollouts::get));
+        routes.post("/api/v1/rollouts/{id}/pause", session.administers(rollouts::pause));
+        routes.post("/api/v1/rollouts/{id}/resume", session.administers(rollouts::resume));
+        routes.post("/api/v1/rollouts/{id}/abort", session.administers(rollouts::abort));
     }
 
     private void models(ResourceRoutes routes, SessionResource session) {

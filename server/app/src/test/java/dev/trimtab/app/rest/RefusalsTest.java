@@ -36,27 +36,22 @@ final class RefusalsTest {
             "{'default-target': 'acme', 'Updates': {'traffic-class-2.1.0': [{'traffic-class-id': 'x'}]}}";
 
     /** Of endpoints that take no empty object. */
-    private static final Map<String, String> BODIES = Map.of(
-            "/aether-roc-api",
-            PATCH,
-            "/api/v1/change-sets/absent/operations",
-            "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}",
-            "/api/v1/workflow-instances/absent/skip",
-            "{'reason': 'x'}",
-            "/api/v1/workflow-instances/absent/cancel",
-            "{'reason': 'x'}",
-            "/api/v1/workflow-instances/absent/approval",
-            "{'approved': true}",
-            "/api/v1/migrations",
-            "{'version': '2.1.0', 'targets': ['acme']}",
-            "/api/v1/users",
-            "{'name': 'x'}",
-            "/api/v1/service-accounts",
-            "{'name': 'x'}",
-            "/api/v1/service-accounts/absent/tokens",
-            "{'name': 'x'}",
-            "/api/v1/transactions",
-            "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}");
+    private static final Map<String, String> BODIES = Map.ofEntries(
+            Map.entry("/aether-roc-api", PATCH),
+            Map.entry(
+                    "/api/v1/change-sets/absent/operations",
+                    "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry("/api/v1/workflow-instances/absent/skip", "{'reason': 'x'}"),
+            Map.entry("/api/v1/workflow-instances/absent/cancel", "{'reason': 'x'}"),
+            Map.entry("/api/v1/workflow-instances/absent/approval", "{'approved': true}"),
+            Map.entry("/api/v1/migrations", "{'version': '2.1.0', 'targets': ['acme']}"),
+            Map.entry("/api/v1/users", "{'name': 'x'}"),
+            Map.entry("/api/v1/service-accounts", "{'name': 'x'}"),
+            Map.entry("/api/v1/service-accounts/absent/tokens", "{'name': 'x'}"),
+            Map.entry(
+                    "/api/v1/transactions",
+                    "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry("/api/v1/rollouts", "{'target': 'acme', 'deployment': 'x', 'version': '1.0.0'}"));
 
     /** What needs no credentials. */
     private static final Pattern OPEN =
@@ -178,6 +173,12 @@ final class RefusalsTest {
         "POST,   /api/v1/workflow-instances/absent/skip,           404, 404",
         "POST,   /api/v1/workflow-instances/absent/cancel,         404, 404",
         "POST,   /api/v1/workflow-instances/absent/approval,       404, 404",
+        "GET,    /api/v1/rollouts,                                 200, 200",
+        "POST,   /api/v1/rollouts,                                 404, 404",
+        "GET,    /api/v1/rollouts/absent,                          404, 404",
+        "POST,   /api/v1/rollouts/absent/pause,                    404, 404",
+        "POST,   /api/v1/rollouts/absent/resume,                   404, 404",
+        "POST,   /api/v1/rollouts/absent/abort,                    404, 404",
         "HEAD,   /api/v1/events,                                   200, 200",
         "GET,    /api/v1/backup,                                   403, 403",
         "GET,    /api/v1/audit,                                    403, 403",

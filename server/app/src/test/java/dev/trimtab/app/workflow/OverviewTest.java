@@ -49,7 +49,8 @@ final class OverviewTest {
                 false,
                 state,
                 Dialect.STANDARD,
-                Cause.by("ann"));
+                Cause.by("ann"),
+                null);
     }
 
     @Test
@@ -140,7 +141,8 @@ final class OverviewTest {
                     false,
                     next.state(),
                     Dialect.STANDARD,
-                    Cause.by("ann"));
+                    Cause.by("ann"),
+                    null);
             assertThat(instances.creation(other)).isNotEmpty();
             instances.commit(List.of(
                     RecordChange.remove(instances.find("i0").orElseThrow().record())));

@@ -110,7 +110,7 @@ public final class WorkflowJson {
                 .put("detail", problem.detail());
     }
 
-    private static ObjectNode waiting(State.Pending pending, Instance instance) {
+    static ObjectNode waiting(State.Pending pending, Instance instance) {
         ObjectNode json = Json.object().put("since", pending.since().toString());
         put("until", pending.effect().until(), json);
         if (pending.effect() instanceof Effect.Approval approval) {
@@ -119,7 +119,7 @@ public final class WorkflowJson {
                 json.put("excluded", instance.cause().requester());
             }
         }
-        return json.put("for", reason(pending.effect()));
+        return json.put("for", instance.pause() == null ? reason(pending.effect()) : "somebody to resume it");
     }
 
     private static String reason(Effect effect) {
@@ -132,6 +132,7 @@ public final class WorkflowJson {
             case Effect.Request request -> "an answer of " + request.uri();
             case Effect.Child child -> "workflow " + child.workflow();
             case Effect.Timer timer -> timer.retry() ? "the next attempt" : "the time";
+            case Effect.Call call -> call.waitingFor().isEmpty() ? call.function() : call.waitingFor();
             case Effect.News _ -> "an event";
         };
     }

@@ -74,7 +74,7 @@ public final class WorkflowResource {
         answer(ctx, WorkflowJson.summary(instance));
     }
 
-    private static ProblemException keyReused() {
+    static ProblemException keyReused() {
         return new ProblemException(Problem.of(
                 422,
                 "key-reused",

@@ -1,0 +1,49 @@
+package dev.trimtab.cli.rollout;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.ApiClient;
+import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code rollout}, and what is done with rollouts. */
+@Command(name = "rollout", description = "Lists rollouts; starts one, and shows and steers it.")
+public final class RolloutCommand implements Callable<Integer> {
+    static final String URL = "/api/v1/rollouts";
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final OutputOptions output;
+
+    private RolloutCommand(Terminal terminal) {
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
+
+    public static CommandLine of(Terminal terminal) {
+        return new CommandLine(new RolloutCommand(terminal))
+                .addSubcommand(new RolloutStartCommand(terminal))
+                .addSubcommand(new RolloutActions.Status(terminal))
+                .addSubcommand(new RolloutActions.Pause(terminal))
+                .addSubcommand(new RolloutActions.Resume(terminal))
+                .addSubcommand(new RolloutActions.Abort(terminal));
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ApiClient api = server.connect()) {
+            JsonNode document = api.send(ApiRequest.get(URL)).body();
+            output.print(document, () -> RolloutText.table(document.path("rollouts")));
+            return ExitCode.OK;
+        }
+    }
+}
