@@ -34,6 +34,7 @@
     <module>server/app</module>
     <module>adapters/adapter-kit</module>
     <module>adapters/git</module>
+    <module>adapters/netbox</module>
     <module>adapters/sd-core</module>
     <module>adapters/kubernetes</module>
     <module>adapters/lifecycle</module>
@@ -293,6 +294,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-adapter-git</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-adapter-netbox</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [netbox]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -27,6 +27,7 @@ SHELLCHECK=0.11.0
 LEMMING=0.7.0      # a gNMI device
 KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
 WITH_KUBERNETES='etcd=3.4.16 kubernetes-helm=4.2.0 crane=0.21.6 flux=2.8.8'
+NETBOX=4.7.3
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -229,6 +230,18 @@ first_start() {
     grep -q 'Listening on:' "$said"
 }
 
+# NetBox and its empty database take five minutes to make, so they stay in the cache. test/tools/netbox.sh runs them.
+install_netbox() {
+    local kept=$cache/netbox-$NETBOX
+    if [ ! -e "$kept/complete" ]; then
+        need netbox micromamba || return 1
+        say "netbox $NETBOX: installing it, which takes minutes"
+        logged "$here/netbox.sh" install "$kept" $NETBOX || { cannot netbox "its installation failed, see $log"; return 1; }
+    fi
+    ln -sfn "$kept" "$tools/netbox"
+    ln -sfn ../netbox/programs/bin/netbox "$tools/bin/netbox"
+}
+
 version_of() {
     case $1 in
         gnmic) echo $GNMIC ;;
@@ -241,6 +254,7 @@ version_of() {
         keycloak) echo $KEYCLOAK ;;
         kubernetes) echo $KUBERNETES ;;
         lemming) echo $LEMMING ;;
+        netbox) echo $NETBOX ;;
         shellcheck) echo $SHELLCHECK ;;
         yanglint | chromium) echo distribution ;;
     esac
@@ -263,11 +277,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | kubernetes) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck kubernetes"; exit 2 ;;
+        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | kubernetes) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck kubernetes gnmic lemming)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck kubernetes netbox gnmic lemming)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

@@ -8,6 +8,8 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.RegisteredExtension;
 import dev.trimtab.proto.v1.AdapterFeatures;
 import dev.trimtab.proto.v1.ExtensionNumber;
+import dev.trimtab.proto.v1.InspectRequest;
+import dev.trimtab.proto.v1.InspectResponse;
 import dev.trimtab.proto.v1.PreviewRequest;
 import dev.trimtab.proto.v1.PreviewResponse;
 import dev.trimtab.proto.v1.Release;
@@ -117,6 +119,24 @@ public final class SetExtension {
     /** As {@link #reminder}, among the extensions of a GetResponse. */
     public static Optional<PreviewResponse> previewResponse(List<Extension> extensions) {
         return find(ExtensionNumber.EXTENSION_NUMBER_PREVIEW_VALUE, extensions, PreviewResponse.parser());
+    }
+
+    public static Extension of(InspectRequest message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_INSPECT_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetRequest. */
+    public static Optional<InspectRequest> inspectRequest(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_INSPECT_VALUE, extensions, InspectRequest.parser());
+    }
+
+    public static Extension of(InspectResponse message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_INSPECT_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetResponse. */
+    public static Optional<InspectResponse> inspectResponse(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_INSPECT_VALUE, extensions, InspectResponse.parser());
     }
 
     private static Extension extension(int number, MessageLite message) {

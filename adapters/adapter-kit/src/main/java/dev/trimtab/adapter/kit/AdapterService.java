@@ -23,6 +23,7 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.proto.v1.AdapterFeatures;
+import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.PreviewRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -72,6 +73,10 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
                 return PreviewAnswer.of(targets.require(request.getPrefix().getTarget())
                         .preview(preview.get().getSet()));
             }
+            Optional<InspectRequest> inspection = SetExtension.inspectRequest(request.getExtensionList());
+            if (inspection.isPresent()) {
+                return InspectAnswer.of(targets.begin(request.getPrefix().getTarget()), inspection.get());
+            }
             return GetAnswer.of(view(request), request, now());
         });
     }
@@ -112,6 +117,7 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
         }
         var features = AdapterFeatures.newBuilder()
                 .setEachTransaction(targets.wantsEachTransaction())
+                .setInspect(targets.hasInspector())
                 .setPreview(true);
         return response.addExtension(SetExtension.of(features.build())).build();
     }

@@ -154,6 +154,29 @@ final class AdapterTarget {
         }
     }
 
+    /** As {@link #configuration}, but fails while there is none. */
+    Configuration accepted() throws BackendUnavailableException {
+        lock.lock();
+        try {
+            if (isReleased || !hasConfiguration) {
+                throw new BackendUnavailableException("the adapter has not accepted a configuration of " + id + " yet");
+            }
+            return configuration();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Any configuration of the model, as the backend would get it. */
+    Configuration withDefaults(String json) {
+        return new ConfigurationWriter(tree.served())
+                .write(new TargetTree(id, tree.served()).candidate(json).root());
+    }
+
+    Backend backend() {
+        return backend;
+    }
+
     /** The accounting alone, which is cheaper than all state; see {@link Accounting#state}. */
     TargetView accounting(Path path) {
         return TargetView.of(tree.served(), null, Accounting.state(backend.remarks(id), path));

@@ -132,4 +132,8 @@ final class AdapterTargets {
             throw new Failure.Malformed(dev.trimtab.model.Path.ROOT, "prefix.target: " + e.getMessage()).asException();
         }
     }
+
+    boolean hasInspector() {
+        return backend.inspector().isPresent();
+    }
 }

@@ -98,6 +98,14 @@ public interface Backend extends AutoCloseable {
      */
     default void awaitDeletion(TargetId target) throws BackendException {}
 
+    /** Present if the backend can read its systems in the terms of the model. It then repairs no drift by itself: the target's policy decides. */
+    default Optional<Inspector> inspector() {
+        return Optional.empty();
+    }
+
+    /** For a backend with an {@link #inspector}: the next {@link #apply} also rewrites what differs at the systems now. */
+    default void prepareCorrection(TargetId target) throws BackendException {}
+
     /** The target was removed. What the system holds of it stays there, and is not checked, repaired or deleted any more. */
     default void release(TargetId target) {}
 

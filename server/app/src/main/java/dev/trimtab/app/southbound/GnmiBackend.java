@@ -10,6 +10,7 @@ import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.Inspection;
 import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
@@ -27,6 +28,7 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.AdapterFeatures;
 import dev.trimtab.proto.v1.PreviewRequest;
 import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
@@ -37,6 +39,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,7 @@ final class GnmiBackend implements Backend {
     private final long messageBytesMax;
     private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
+    private volatile boolean inspects;
     private @Nullable Capabilities capabilities;
 
     /** What the backend said in one session: its modules, or why it does not tell them. */
@@ -291,6 +295,9 @@ final class GnmiBackend implements Backend {
             features = SetExtension.features(answer.getExtensionList())
                     .map(told -> new Features(told.getEachTransaction(), told.getPreview()))
                     .orElse(Features.NONE);
+            inspects = SetExtension.features(answer.getExtensionList())
+                    .filter(AdapterFeatures::getInspect)
+                    .isPresent();
             return answer.getSupportedModelsList().stream()
                     .map(model -> new Module(model.getName(), model.getVersion()))
                     .toList();
@@ -302,6 +309,11 @@ final class GnmiBackend implements Backend {
     @Override
     public Features features() {
         return features;
+    }
+
+    @Override
+    public Optional<Inspection> inspection() {
+        return inspects ? Optional.of(new GnmiInspection(target, connection)) : Optional.empty();
     }
 
     @Override
@@ -335,7 +347,7 @@ final class GnmiBackend implements Backend {
     }
 
     /** Throws what the status means to the reconciler: refused for good, or to be tried again. */
-    private static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
+    static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
         Status status = e.getStatus();
         String reason = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
         return switch (status.getCode()) {

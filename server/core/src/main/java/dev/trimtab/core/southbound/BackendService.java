@@ -12,7 +12,9 @@ import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
@@ -28,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What people may do with backends: wait for them, see and settle drift, and import. Every edge calls it. Thread-safe. */
@@ -109,8 +113,17 @@ public final class BackendService {
         return backends.drift(target)
                 .map(found -> new VisibleDrift(
                         found.checked(),
-                        VisibleEdits.of(visible.model(), found.edits(), visible.visibility()),
-                        found.count() > found.edits().size()));
+                        Stream.concat(
+                                        VisibleEdits.of(visible.model(), found.edits(), visible.visibility()).stream(),
+                                        found.unfit().stream().filter(edit -> isShown(visible, edit)))
+                                .toList(),
+                        found.count() > found.edits().size() + found.unfit().size()));
+    }
+
+    /** A value that does not fit the model can be neither cut nor masked. */
+    private static boolean isShown(VisibleTarget visible, Edit unfit) {
+        return visible.visibility().seesAllOf(Path.ROOT)
+                && !PathResolver.resolve(visible.model(), unfit.path()).schema().hasSecrets();
     }
 
     /** Gives the backends the configuration again. That changes no configuration, but needs the right to change all of it. */
@@ -136,7 +149,7 @@ public final class BackendService {
         List<Edit> edits = VisibleEdits.of(
                 visible.model(), drift.edits(), visible.visibility().revealing());
         return new Takeover(
-                Drift.adoption(visible.view().snapshot(), edits),
+                drift.adoption(visible.view().snapshot(), edits),
                 Map.of(target, visible.revision()),
                 "taken over from the backend");
     }
@@ -158,12 +171,32 @@ public final class BackendService {
         return new ImportPreview(found.seen(visible.model(), visible.visibility()), found.foreign());
     }
 
-    /** The change that makes all that a backend has the target's configuration. */
-    public Takeover importing(Principal principal, TargetId target, String backend) {
+    /**
+     * Makes all that a backend has the target's configuration.
+     *
+     * @param commit commits the change, or throws. An adapter takes nothing over after a failure or a dry run
+     */
+    public void importing(
+            Principal principal, TargetId target, String backend, boolean isDryRun, Consumer<Takeover> commit) {
         requireChangeOfAll(principal, target);
-        var value = new Value.Json(backends.read(target, backend).json().getBytes(StandardCharsets.UTF_8), true);
-        return new Takeover(
-                List.of(new Operation.Replace(target, Path.ROOT, value)), Map.of(), "imported from the backend");
+        DeviceConfiguration found = backends.read(target, backend);
+        var value = new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true);
+        Revision basis = found.basis();
+        var change = new Takeover(
+                List.of(new Operation.Replace(target, Path.ROOT, value)),
+                basis == null ? Map.of() : Map.of(target, basis),
+                "imported from the backend");
+        if (isDryRun) {
+            commit.accept(change);
+            return;
+        }
+        backends.prepareImport(target, backend, found.json());
+        try {
+            commit.accept(change);
+        } catch (FailureException e) {
+            backends.prepareImport(target, backend, "{}");
+            throw e;
+        }
     }
 
     private VisibleTarget requireChangeOfAll(Principal principal, TargetId target) {

@@ -34,6 +34,9 @@ public interface Backends {
      */
     DeviceConfiguration read(TargetId target, String backend);
 
+    /** Tells one backend that this configuration is about to be imported from it. Fails as {@link #read} does. */
+    default void prepareImport(TargetId target, String backend, String json) {}
+
     /** What the target's adapters say is not sent as it is written; empty for devices, and until an adapter has answered. */
     default Optional<List<Remark>> remarks(TargetId target) {
         return Optional.empty();

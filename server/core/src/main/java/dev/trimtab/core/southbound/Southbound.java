@@ -181,6 +181,15 @@ public final class Southbound implements Backends, AutoCloseable {
 
     @Override
     public DeviceConfiguration read(TargetId target, String backend) {
+        return watch(target, backend).read(targets.require(target).snapshot());
+    }
+
+    @Override
+    public void prepareImport(TargetId target, String backend, String json) {
+        watch(target, backend).prepareImport(json);
+    }
+
+    private DriftWatch watch(TargetId target, String backend) {
         Set<String> names = targets.backends(target);
         if (names.isEmpty()) {
             throw new Failure.FailedPrecondition("target " + target + " has no backend").asException();
@@ -195,8 +204,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 .findFirst()
                 .flatMap(BackendController::watch)
                 .orElseThrow(
-                        () -> new Failure.Unavailable("the backend", PAUSE).asException()) // it was added a moment ago
-                .read(targets.require(target).snapshot().served());
+                        () -> new Failure.Unavailable("the backend", PAUSE).asException()); // it was added a moment ago
     }
 
     /** Compares the target's backends with what they were given now, not at their time. */

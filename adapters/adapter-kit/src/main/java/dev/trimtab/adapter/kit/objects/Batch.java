@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 
 /**
@@ -10,6 +11,11 @@ import dev.trimtab.adapter.kit.BackendException;
 public interface Batch extends AutoCloseable {
     /** As {@link SystemClient#put}. */
     void put(WantedObject object, boolean isKnown) throws BackendException;
+
+    /** A {@link #put} of an object whose last accepted body is known, for a client that sends only the difference. */
+    default void update(WantedObject object, JsonNode accepted) throws BackendException {
+        put(object, true);
+    }
 
     /** As {@link SystemClient#delete}. */
     void delete(ObjectKey key) throws BackendException;

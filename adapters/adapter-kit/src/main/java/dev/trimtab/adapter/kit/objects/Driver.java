@@ -88,6 +88,7 @@ final class Driver {
         private final Plan plan;
         private final Writes writes;
         private final Set<String> refused;
+        private final Map<ObjectKey, JsonNode> accepted = new HashMap<>();
 
         /** @param refused gets the reasons of the refusals that did not end the run */
         private Run(TargetId target, Plan plan, Writes writes, Set<String> refused) {
@@ -102,6 +103,9 @@ final class Driver {
             List<WantedObject> claimed =
                     Stream.concat(plan.puts().stream(), harmed.stream()).toList();
             Set<ObjectKey> unsent = ledger.missing(claimed);
+            plan.puts()
+                    .forEach(object ->
+                            ledger.accepted(object.key()).ifPresent(body -> accepted.put(object.key(), body)));
             try {
                 ledgers.claim(target, claimed, found);
                 Set<ObjectKey> unfinished =
@@ -126,7 +130,7 @@ final class Driver {
         /** @param isLast false if the object is sent once more in this run */
         private void put(WantedObject object, boolean isKnown, boolean isLast) throws BackendException {
             try {
-                writes.put(object, isKnown);
+                writes.put(object, isKnown, accepted.remove(object.key()));
             } catch (BackendRefusedException e) {
                 onRefusal(object, e);
                 return;

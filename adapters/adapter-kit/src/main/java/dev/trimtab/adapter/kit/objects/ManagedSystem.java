@@ -235,6 +235,16 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
+    /** Notes in the ledger what the system holds otherwise, so that it is sent again. */
+    void compare(TargetId target) throws BackendException {
+        lock.lock();
+        try {
+            endpoints.compare(target);
+        } finally {
+            saveAndUnlock(ledgers.of(target));
+        }
+    }
+
     /** One refused object does not keep drift in the others from being found; the next round repairs it. */
     private void compareQuietly(TargetId target) {
         try {
@@ -419,6 +429,8 @@ final class ManagedSystem implements AutoCloseable {
         Goal goal = wanted(target);
         if (goal.all().isEmpty()) {
             clear(target, goal);
+        } else if (client.inspector().isPresent()) {
+            endpoints.drive(target, goal); // drift is the server's to decide on
         } else {
             endpoints.repair(target, () -> wanted(target), this::letChangesPass);
         }

@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.SystemsHealth;
@@ -200,6 +201,18 @@ public final class ObjectsBackend implements Backend {
     public List<Preview> preview(TargetId target, Configuration configuration) {
         return new Previews(client, target, ledgers.of(target), hosts)
                 .of(translator(target).preview(configuration.json()));
+    }
+
+    @Override
+    public Optional<Inspector> inspector() {
+        return client.inspector();
+    }
+
+    @Override
+    public void prepareCorrection(TargetId target) throws BackendException {
+        for (URI system : ledgers.of(target).presentSystems()) {
+            watched(system).system().compare(target);
+        }
     }
 
     private Translator translator(TargetId target) {

@@ -57,6 +57,7 @@ final class Others {
         Map<ObjectKey, JsonNode> held =
                 client.read(endpoint, borrowed.stream().map(WantedObject::key).toList());
         List<WantedObject> overwritten = new ArrayList<>();
+        List<ObjectKey> returned = new ArrayList<>();
         for (WantedObject object : borrowed) {
             JsonNode present = held.get(object.key());
             if (present == null) {
@@ -68,9 +69,10 @@ final class Others {
                 ledger.doubt(object.key());
                 overwritten.add(object);
             } else {
-                ledger.noteReturned(object.key());
+                returned.add(object.key());
             }
         }
+        returned.forEach(ledger::noteReturned); // only now: the others are compared by their identifiers
         return overwritten;
     }
 

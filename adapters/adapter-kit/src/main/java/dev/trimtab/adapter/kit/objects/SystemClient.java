@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.net.URI;
 import java.util.Collection;
@@ -129,6 +130,14 @@ public interface SystemClient extends AutoCloseable {
      */
     default boolean convergesInBackground() {
         return false;
+    }
+
+    /**
+     * See {@link dev.trimtab.adapter.kit.Backend#inspector}. With one, the check in the background compares no objects; it only asks
+     * {@link #notReady}.
+     */
+    default Optional<Inspector> inspector() {
+        return Optional.empty();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -26,12 +27,16 @@ final class Writes implements AutoCloseable {
         this.batch = client.begin(endpoint, transaction).orElse(null);
     }
 
-    void put(WantedObject object, boolean isKnown) throws BackendException {
+    /** @param accepted the object's body before this change; null if that is not known */
+    void put(WantedObject object, boolean isKnown, @Nullable JsonNode accepted) throws BackendException {
         try {
             if (batch == null) {
                 client.put(object, isKnown);
-            } else {
+            } else if (accepted == null) {
                 batch.put(object, isKnown);
+                puts.add(object.key());
+            } else {
+                batch.update(object, accepted);
                 puts.add(object.key());
             }
         } catch (BackendRefusedException e) {

@@ -49,7 +49,12 @@ public final class ImportResource {
     public void commit(Context ctx, Principal principal) {
         Query query = Query.of(ctx, WriteOptions.parametersAnd(BACKEND));
         WriteOptions options = WriteOptions.of(ctx, query, settings);
-        changes.takeOver(ctx, principal, backends.importing(principal, target(ctx), backend(query)), options);
+        backends.importing(
+                principal,
+                target(ctx),
+                backend(query),
+                options.dryRun(),
+                change -> changes.takeOver(ctx, principal, change, options));
     }
 
     private static String backend(Query query) {

@@ -3,6 +3,7 @@ package dev.trimtab.core.southbound.backend;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The connection to one target's backend.
@@ -78,6 +79,11 @@ public interface Backend extends AutoCloseable {
     default List<SystemPreview> preview(BackendChange change)
             throws BackendRefusedException, BackendUnavailableException {
         return List.of();
+    }
+
+    /** Present for an adapter that reads its systems in the terms of the model; known as {@link #features} are. */
+    default Optional<Inspection> inspection() {
+        return Optional.empty();
     }
 
     /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */

@@ -3,7 +3,10 @@ package dev.trimtab.core.southbound.drift;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.Inspection;
 import dev.trimtab.core.southbound.diff.PresentTree;
+import dev.trimtab.core.southbound.state.Observation;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
@@ -16,6 +19,7 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.validation.Verdict;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.Violation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
@@ -31,8 +36,10 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  *
  * @param json what fits the target's model, as RFC 7951
  * @param foreign what does not; it stays on the backend
+ * @param basis the target's revision that it adds to; null if it is the backend's alone
  */
-public record DeviceConfiguration(String json, List<Violation> foreign) {
+public record DeviceConfiguration(
+        String json, List<Violation> foreign, @Nullable Revision basis) {
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -40,13 +47,48 @@ public record DeviceConfiguration(String json, List<Violation> foreign) {
         foreign = List.copyOf(foreign);
     }
 
+    public DeviceConfiguration(String json, List<Violation> foreign) {
+        this(json, foreign, null);
+    }
+
     /** @throws dev.trimtab.engine.failure.FailureException if the backend does not answer, or does not tell what it has */
-    static DeviceConfiguration of(ServedModel served, Backend backend) {
-        try {
-            LoadedModel model = served.model();
+    static DeviceConfiguration of(TargetSnapshot now, Backend backend) {
+        return ask(backend, () -> {
+            LoadedModel model = now.model();
+            Inspection inspection = inspection(backend).orElse(null);
+            if (inspection != null) {
+                return DiscoveryFilter.of(now, inspection.discover(JsonWriter.text(model.root(), now.root())));
+            }
             PresentTree present = PresentTree.of(model, backend.read(Path.ROOT), null);
             byte[] json = JsonWriter.write(model.root(), present.root(), CONFIGURED, Visibility.ALL);
-            return fitting(served, json, present.foreign());
+            return fitting(now.served(), json, present.foreign());
+        });
+    }
+
+    /** See {@link Inspection#prepareImport}. */
+    static void prepareImport(String json, Backend backend) {
+        ask(backend, () -> {
+            Optional<Inspection> inspection = backend.inspection();
+            if (inspection.isPresent()) {
+                inspection.get().prepareImport(json);
+            }
+            return json;
+        });
+    }
+
+    private static Optional<Inspection> inspection(Backend backend) throws BackendUnavailableException {
+        Observation.modules(backend); // it tells its features with them
+        return backend.inspection();
+    }
+
+    @FunctionalInterface
+    private interface Question<T> {
+        T answer() throws BackendRefusedException, BackendUnavailableException;
+    }
+
+    private static <T> T ask(Backend backend, Question<T> question) {
+        try {
+            return question.answer();
         } catch (BackendRefusedException e) {
             throw new dev.trimtab.engine.failure.Failure.Unsupported(
                             "the backend does not tell what it has configured: " + e.getMessage())
@@ -104,7 +146,7 @@ public record DeviceConfiguration(String json, List<Violation> foreign) {
     }
 
     /** The innermost list entry around a node. */
-    private static Optional<Path> entry(Path node) {
+    static Optional<Path> entry(Path node) {
         Path path = node;
         while (!path.isRoot() && path.elements().getLast().keys().isEmpty()) {
             path = path.parent();

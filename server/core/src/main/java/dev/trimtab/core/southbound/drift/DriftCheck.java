@@ -5,6 +5,7 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.Inspection;
 import dev.trimtab.core.southbound.diff.ChangedPaths;
 import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.diff.Notation;
@@ -58,8 +59,9 @@ final class DriftCheck {
      * @param hasLostMost whether it lacks most of what it was given. After a reset it may well have something: what it has from the factory,
      *     and what was changed since
      * @param isUnderstood false if it has something, and none of it fits the model. It has then lost all of ours, or reports in other terms
+     * @param unfit see {@link Drift#unfit}
      */
-    record Found(List<Edit> edits, boolean hasLostMost, boolean isUnderstood) {}
+    record Found(List<Edit> edits, List<Edit> unfit, boolean hasLostMost, boolean isUnderstood) {}
 
     private DriftCheck(TargetSnapshot given, PresentTree present) {
         this.given = given;
@@ -74,6 +76,10 @@ final class DriftCheck {
      */
     static Found of(TargetSnapshot given, List<TargetSnapshot> late, Backend backend)
             throws BackendRefusedException, BackendUnavailableException {
+        Inspection inspection = backend.inspection().orElse(null);
+        if (inspection != null) {
+            return ReportedDrift.of(given, inspection.drift());
+        }
         List<Path> parts = ChangedPaths.outermost(Stream.concat(Stream.of(given), late.stream())
                 .flatMap(one -> parts(one).stream())
                 .toList());
@@ -91,7 +97,7 @@ final class DriftCheck {
             StaleNodes.of(one, given, Path.ROOT).forEach(node -> check.compareLeftover(one, node));
         }
         boolean isUnderstood = !present.isEmpty() || present.foreign().isEmpty();
-        return new Found(check.edits.stream().distinct().toList(), check.lost > check.kept, isUnderstood);
+        return new Found(check.edits.stream().distinct().toList(), List.of(), check.lost > check.kept, isUnderstood);
     }
 
     /** The containers at the top that have something; all of it where there are lists, for which gNMI has no path. */
@@ -149,7 +155,7 @@ final class DriftCheck {
     }
 
     /** A leaf-list counts as one, and so does a container that is empty. */
-    private static long leaves(NormalizedNode node) {
+    static long leaves(NormalizedNode node) {
         return node instanceof NormalizedNodeContainer<?> parent && !(node instanceof LeafSetNode<?>)
                 ? Math.max(
                         1, parent.body().stream().mapToLong(DriftCheck::leaves).sum())

@@ -16,7 +16,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -118,8 +117,13 @@ public final class DriftWatch implements Controller {
     }
 
     /** All that the backend has configured. */
-    public DeviceConfiguration read(ServedModel model) {
-        return DeviceConfiguration.of(model, backend);
+    public DeviceConfiguration read(TargetSnapshot present) {
+        return DeviceConfiguration.of(present, backend);
+    }
+
+    /** Tells an adapter which configuration is about to be imported. A device needs no notice. */
+    public void prepareImport(String json) {
+        DeviceConfiguration.prepareImport(json, backend);
     }
 
     /** Gives the backend the configuration again, whatever it has. */
@@ -269,16 +273,27 @@ public final class DriftWatch implements Controller {
         List<Edit> edits = compared.edits();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
         Drift before = found;
-        boolean isNew = before == null || !wanted(before.edits()).containsAll(wanted(some));
-        found = new Drift(context.clock().instant(), some, edits.size());
+        List<Edit> unfit =
+                compared.unfit().stream().limit(Drift.EDITS_MAX - some.size()).toList();
+        int count = edits.size() + compared.unfit().size();
+        boolean isNew = before == null
+                || !wanted(before.edits()).containsAll(wanted(some))
+                || !wanted(before.unfit()).containsAll(wanted(unfit));
+        var drift = new Drift(
+                context.clock().instant(),
+                some,
+                count,
+                unfit,
+                backend.inspection().isPresent());
+        found = drift;
         known = true;
-        context.report().drift(edits.size(), doubts);
-        if (edits.isEmpty()) {
+        context.report().drift(count, doubts);
+        if (count == 0) {
             return interval;
         }
         log.atInfo()
                 .addKeyValue("target", target)
-                .addKeyValue("differences", edits.size())
+                .addKeyValue("differences", count)
                 .log("the backend differs from its configuration");
         switch (policy) {
             case CORRECT -> {
@@ -292,7 +307,7 @@ public final class DriftWatch implements Controller {
                             .problem(
                                     "the backend has lost most of its configuration; that is only taken over on request");
                 } else {
-                    adopt(some);
+                    adopt(drift);
                 }
             }
             case REPORT -> {
@@ -309,10 +324,10 @@ public final class DriftWatch implements Controller {
                 .collect(Collectors.toSet());
     }
 
-    private void adopt(List<Edit> edits) {
+    private void adopt(Drift drift) {
         try {
             TargetSnapshot now = context.targets().require(target).snapshot();
-            List<Operation> operations = Drift.adoption(now, edits);
+            List<Operation> operations = drift.adoption(now, drift.edits());
             if (!operations.isEmpty()) {
                 act();
                 adoption.commit(target, now.revision(), operations);

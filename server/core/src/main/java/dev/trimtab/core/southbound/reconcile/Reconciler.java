@@ -6,6 +6,7 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.Inspection;
 import dev.trimtab.core.southbound.backend.Pauses;
 import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.reconcile.ChangePlanner.Plan;
@@ -55,6 +56,7 @@ public final class Reconciler implements Runnable {
     private final ModelId model;
     private final Targets targets;
     private final boolean exclusive;
+    private final boolean isEmbedded;
     /** Whether each new session gets all that is intended, whatever the backend has. */
     private final boolean corrects;
 
@@ -103,6 +105,7 @@ public final class Reconciler implements Runnable {
         this.report = context.report();
         this.clock = context.clock();
         this.exclusive = context.connection().exclusive();
+        this.isEmbedded = context.connection().adapter() != null;
         this.corrects = context.connection().drift().policy() == Policy.CORRECT;
         this.held = context.held();
         this.lateSets = context.lateSets();
@@ -238,7 +241,13 @@ public final class Reconciler implements Runnable {
 
     private Plan catchingUp(TargetSnapshot intended, Backlog.Waiting waiting, Instant now)
             throws BackendRefusedException, BackendUnavailableException {
-        boolean hasBase = applied != null || (!corrects && held.confirmed().isPresent());
+        Inspection inspection = backend.inspection().orElse(null);
+        if (waiting.whole() && inspection != null) {
+            inspection.prepareCorrection();
+        }
+        // An adapter inside the server keeps no configuration from one session to the next.
+        boolean hasBase =
+                applied != null || (!corrects && !isEmbedded && held.confirmed().isPresent());
         return waiting.whole() || !hasBase
                 ? planner.whole(intended)
                 : planner.catchUp(applied == null ? held.snapshots() : List.of(applied), intended, hasFailed, now);

@@ -1,0 +1,60 @@
+package dev.trimtab.adapter.kit;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.codec.SetExtension;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.proto.gnmi.GetResponse;
+import dev.trimtab.proto.v1.InspectRequest;
+import dev.trimtab.proto.v1.InspectResponse;
+import java.util.Objects;
+
+/** Answers the server's questions to an {@link Inspector}. */
+final class InspectAnswer {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private InspectAnswer() {}
+
+    static GetResponse of(AdapterTarget target, InspectRequest request) throws BackendException {
+        Backend backend = target.backend();
+        Inspector inspector = backend.inspector()
+                .orElseThrow(() -> new Failure.Unsupported("the adapter does not inspect its systems").asException());
+        var answer = InspectResponse.newBuilder();
+        switch (request.getPurpose()) {
+            case PURPOSE_DRIFT -> {
+                for (Inspector.Difference difference : inspector.drift(target.id(), target.accepted())) {
+                    answer.addDifferencesBuilder()
+                            .setPath(difference.path().toString())
+                            .setFound(Objects.toString(difference.found(), ""))
+                            .setIntended(Objects.toString(difference.intended(), ""));
+                }
+            }
+            case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
+            case PURPOSE_DISCOVER -> {
+                Inspector.Discovery found = inspector.discover(target.id(), parse(request.getConfiguration()));
+                answer.setConfiguration(found.configuration().toString()).addAllSeparable(found.separable());
+                found.leftOut()
+                        .forEach(one -> answer.addLeftOutBuilder()
+                                .setPath(one.path().toString())
+                                .setRule(one.rule())
+                                .setMessage(one.message()));
+            }
+            case PURPOSE_PREPARE_IMPORT ->
+                inspector.prepareImport(target.id(), target.withDefaults(request.getConfiguration()));
+            case PURPOSE_UNSPECIFIED, UNRECOGNIZED ->
+                throw new Failure.Unsupported("the purpose of the inspection is not known").asException();
+        }
+        return GetResponse.newBuilder()
+                .addExtension(SetExtension.of(answer.build()))
+                .build();
+    }
+
+    private static JsonNode parse(String json) throws BackendRefusedException {
+        try {
+            return JSON.readTree(json);
+        } catch (JsonProcessingException e) {
+            throw new BackendRefusedException("the configuration is not JSON: " + e.getOriginalMessage());
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.trimtab.adapter.kit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an adapter's systems in the terms of the model, for {@code trimtab drift} and {@code trimtab import}. It writes nothing there.
+ * Thread-safe; may be called during a change. Source: ADR 56.
+ */
+public interface Inspector {
+    /** Where the systems differ from the configuration that they accepted last. No difference is inside a node that is missing. */
+    List<Difference> drift(TargetId target, Configuration accepted) throws BackendException;
+
+    /**
+     * What an import would make of a configuration.
+     *
+     * @param present the target's configuration as RFC 7951 JSON, without defaults
+     */
+    Discovery discover(TargetId target, JsonNode present) throws BackendException;
+
+    /**
+     * An import is about to be committed. When a change asks for the objects of others that it describes, they may be taken over. This
+     * must outlast a restart, and replaces the last call. If the commit fails, an empty configuration follows.
+     */
+    void prepareImport(TargetId target, Configuration imported) throws BackendException;
+
+    /**
+     * A node that the systems have otherwise.
+     *
+     * @param found its value there; null if they lack it
+     * @param intended null unless the model has no node for what differs. Both values are then texts for people, and {@code path} is
+     *     the nearest leaf. Such a difference cannot be adopted
+     */
+    record Difference(
+            Path path, @Nullable JsonNode found, @Nullable JsonNode intended) {}
+
+    /**
+     * What the systems have.
+     *
+     * @param configuration the present one with what was found. The server leaves out each new list entry that breaks a rule of the model
+     * @param leftOut objects that the configuration cannot describe
+     * @param separable names of nodes that the server may leave out without the list entry around them
+     */
+    record Discovery(JsonNode configuration, List<Violation> leftOut, Set<String> separable) {}
+}

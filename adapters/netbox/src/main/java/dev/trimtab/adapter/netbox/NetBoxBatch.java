@@ -1,0 +1,339 @@
+package dev.trimtab.adapter.netbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.adapter.kit.objects.Batch;
+import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.adapter.netbox.NetBoxApi.Write;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The writes of one change. It looks at everything that it would touch before it writes, and then sends each kind in bulk. */
+final class NetBoxBatch implements Batch {
+    private static final int MESSAGE_MAX = 200;
+
+    private final NetBoxApi api;
+    private final ClientContext context;
+    private final Grants grants;
+    private final String message;
+    private final List<WantedObject> puts = new ArrayList<>();
+    private final Map<ObjectKey, JsonNode> accepted = new HashMap<>();
+    private final List<ObjectKey> deletes = new ArrayList<>();
+    private final Map<ObjectKey, JsonNode> present = new HashMap<>();
+    private final List<String> takenOver = new ArrayList<>();
+
+    NetBoxBatch(NetBoxApi api, ClientContext context, Grants grants, Optional<TransactionInfo> transaction) {
+        this.api = api;
+        this.context = context;
+        this.grants = grants;
+        this.message = transaction
+                .map(made -> "Trimtab transaction " + made.number() + " by " + made.author()
+                        + (made.comment().isBlank() ? "" : ": " + made.comment()))
+                .orElse("Trimtab: restoring the configuration")
+                .replaceAll("\\p{Cc}+", " ")
+                .codePoints()
+                .limit(MESSAGE_MAX)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public void put(WantedObject object, boolean isKnown) {
+        puts.add(object);
+    }
+
+    @Override
+    public void update(WantedObject object, JsonNode before) {
+        puts.add(object);
+        accepted.put(object.key(), before);
+    }
+
+    @Override
+    public void delete(ObjectKey key) {
+        deletes.add(key);
+    }
+
+    @Override
+    public void commit() throws BackendException {
+        present.putAll(new Finder(api, context)
+                .find(Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
+                        .toList()));
+        for (WantedObject object : puts) {
+            requireOwn(object);
+        }
+        NavigableMap<Kind, List<JsonNode>> doomed = doomed();
+        for (var ofKind : doomed.entrySet()) {
+            new Dependents(api).requireNoneOfOthers(ofKind.getKey(), ofKind.getValue());
+        }
+
+        if (!puts.isEmpty()) {
+            createTag();
+        }
+        deleteAll(
+                Kind.CABLE,
+                Objects.requireNonNullElse(doomed.remove(Kind.CABLE), List.of())); // their ports may get new ones
+        vacate(doomed.getOrDefault(Kind.DEVICE, List.of()));
+        for (var ofKind : Finder.byKind(puts, WantedObject::key).entrySet()) {
+            putAll(ofKind.getKey(), ofKind.getValue());
+        }
+        for (var ofKind : doomed.descendingMap().entrySet()) {
+            deleteAll(ofKind.getKey(), ofKind.getValue());
+        }
+        grants.remove(takenOver);
+    }
+
+    private boolean isOwn(Kind kind, JsonNode object) {
+        return api.isTagged(object) || grants.has(kind, object);
+    }
+
+    /** Whether this is an object as it was before an import that is being taken back. */
+    private static boolean isReturned(WantedObject object) {
+        return !object.body().path(Fields.TAGGED).asBoolean(true);
+    }
+
+    private void requireOwn(WantedObject object) throws BackendRefusedException {
+        Kind kind = Kind.of(object.key());
+        JsonNode there = present.get(object.key());
+        if (there != null && !isOwn(kind, there) && !kind.mayBeForeign() && !isReturned(object)) {
+            throw new BackendRefusedException(
+                    "NetBox has " + name(object.key()) + " (" + kind.path() + NetBoxApi.id(there)
+                            + "/) without the tag " + api.tag() + ". Import it, or give it the tag there");
+        }
+    }
+
+    /** What is to be deleted: it has the tag, and does not live on under another key. */
+    private NavigableMap<Kind, List<JsonNode>> doomed() {
+        Set<String> kept = new HashSet<>();
+        puts.forEach(object -> Optional.ofNullable(present.get(object.key()))
+                .ifPresent(there -> kept.add(grants.name(Kind.of(object.key()), there))));
+        NavigableMap<Kind, List<JsonNode>> doomed = new TreeMap<>();
+        for (ObjectKey key : deletes) {
+            JsonNode there = present.get(key);
+            if (there != null && api.isTagged(there) && kept.add(grants.name(Kind.of(key), there))) {
+                doomed.computeIfAbsent(Kind.of(key), _ -> new ArrayList<>()).add(there);
+            }
+        }
+        return doomed;
+    }
+
+    private void createTag() throws BackendException {
+        if (api.list("extras/tags/", "slug", List.of(api.tag())).isEmpty()) {
+            ObjectNode tag =
+                    body().put("name", api.tag()).put("slug", api.tag()).put("description", "Written by Trimtab");
+            api.write("POST", "extras/tags/", List.of(new Write("the tag " + api.tag(), tag)));
+        }
+    }
+
+    /** NetBox checks each write by itself. So a device first gives up the rack units and the asset tag that another may get. */
+    private void vacate(List<JsonNode> doomed) throws BackendException {
+        List<WantedObject> devices = puts.stream()
+                .filter(object -> Kind.of(object.key()) == Kind.DEVICE)
+                .toList();
+        boolean isAlone = puts.stream()
+                                .map(object -> Kind.of(object.key()))
+                                .filter(kind -> kind == Kind.DEVICE || kind == Kind.RACK || kind == Kind.DEVICE_TYPE)
+                                .count()
+                        + doomed.size()
+                < 2;
+        if (isAlone || puts.isEmpty()) {
+            return;
+        }
+        List<Write> writes = new ArrayList<>();
+        doomed.forEach(device ->
+                writes.add(write(Kind.DEVICE, device, body().putNull("position").putNull("asset_tag"))));
+        for (WantedObject object : devices) {
+            JsonNode before = accepted.get(object.key());
+            if (before != null && present.get(object.key()) instanceof ObjectNode there) {
+                ObjectNode changed = Fields.changed(before, object.body());
+                ObjectNode vacated = JsonNodeFactory.instance.objectNode();
+                if (Stream.of("position", "rack", "device_type").anyMatch(changed::has)) {
+                    vacated.putNull("position");
+                }
+                if (changed.has("asset_tag")) {
+                    vacated.putNull("asset_tag");
+                }
+                if (!Fields.differing(vacated, there).isEmpty()) {
+                    there.setAll(vacated);
+                    accepted.put(object.key(), before.<ObjectNode>deepCopy().setAll(vacated));
+                    writes.add(write(Kind.DEVICE, there, body().setAll(vacated)));
+                }
+            }
+        }
+        api.write("PATCH", Kind.DEVICE.path(), writes);
+    }
+
+    private void putAll(Kind kind, List<WantedObject> objects) throws BackendException {
+        List<ObjectKey> missing = new ArrayList<>();
+        List<Write> creations = new ArrayList<>();
+        List<Write> updates = new ArrayList<>();
+        for (WantedObject object : objects) {
+            JsonNode there = present.get(object.key());
+            if (there != null) {
+                context.identify(object.key(), there.path("id"));
+                patch(kind, object, there).ifPresent(body -> updates.add(new Write(name(object.key()), body)));
+            } else if (!isReturned(object)) {
+                missing.add(object.key());
+                creations.add(new Write(name(object.key()), creation(kind, object)));
+            }
+        }
+        api.write("PATCH", kind.path(), updates);
+        List<JsonNode> created = api.write("POST", kind.path(), creations);
+        for (int i = 0; i < created.size(); i++) {
+            context.identify(missing.get(i), created.get(i).path("id"));
+        }
+        if (kind == Kind.DEVICE) {
+            tagTemplatedPorts(missing, created);
+        } else if (kind.isMac()) {
+            makePrimary(Objects.requireNonNull(kind.parent()).kind(), created);
+        }
+    }
+
+    private ObjectNode creation(Kind kind, WantedObject object) throws BackendException {
+        ObjectNode body = body().setAll(context.resolve(object.body()));
+        body.remove(Fields.TAGGED);
+        if (kind == Kind.ROLE) {
+            body.put("name", object.key().name());
+        } else if (kind == Kind.MANUFACTURER) {
+            body.put("slug", slug(object.key().name()));
+        }
+        addMode(body, MissingNode.getInstance());
+        return tagged(body, "tags");
+    }
+
+    /** Names that differ only in case or punctuation get different slugs. */
+    private static String slug(String name) {
+        String slug = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        return name.matches("[A-Z][a-z0-9]*( [A-Z][a-z0-9]*)*")
+                ? slug
+                : slug.substring(0, Math.min(slug.length(), 90)) + "-" + Integer.toHexString(name.hashCode());
+    }
+
+    /** Only the fields that the change sets: what somebody has edited in another field stays, and is drift. */
+    private Optional<ObjectNode> patch(Kind kind, WantedObject object, JsonNode there) throws BackendException {
+        boolean isTagged = api.isTagged(there);
+        if (!isOwn(kind, there) || (isReturned(object) && !isTagged)) {
+            return Optional.empty();
+        }
+        JsonNode before = accepted.get(object.key());
+        ObjectNode wanted = before == null ? object.body() : Fields.changed(before, object.body());
+        ObjectNode patch = Fields.differing(context.resolve(wanted), Fields.flat(kind, there));
+        addMode(patch, there);
+        if (patch.path("rack").isNull()) {
+            patch.put("face", "");
+        }
+        if (patch.has("scope_id") || patch.has("assigned_object_id")) { // NetBox wants both halves of such a reference
+            String type = patch.has("scope_id") ? "scope_type" : "assigned_object_type";
+            patch.set(type, object.body().get(type));
+        }
+        if (isReturned(object)) {
+            tagged(patch, "remove_tags");
+        } else {
+            takenOver.add(grants.name(kind, there));
+            if (!isTagged) {
+                tagged(patch, "add_tags");
+            }
+        }
+        return patch.isEmpty()
+                ? Optional.empty()
+                : Optional.of(write(kind, there, body().setAll(patch)).body());
+    }
+
+    /** NetBox keeps an interface's VLANs only in a mode that has them. */
+    private static void addMode(ObjectNode body, JsonNode there) {
+        if (!body.path("tagged_vlans").isEmpty()) {
+            body.put("mode", "tagged");
+        } else if (body.hasNonNull("untagged_vlan") && !there.hasNonNull("mode")) {
+            body.put("mode", "access");
+        }
+    }
+
+    /** NetBox gives a new device an interface for each template of its type. Our request made them, so they get the tag. */
+    private void tagTemplatedPorts(List<ObjectKey> keys, List<JsonNode> devices) throws BackendException {
+        Map<Long, String> names = new HashMap<>();
+        for (int i = 0; i < devices.size(); i++) {
+            names.put(NetBoxApi.id(devices.get(i)), keys.get(i).name());
+        }
+        List<Write> writes = new Finder(api, context)
+                .children(Kind.PORT, names.keySet(), "").stream()
+                        .map(port -> write(Kind.PORT, port, tagged(body(), "add_tags")))
+                        .toList();
+        for (JsonNode port : api.write("PATCH", Kind.PORT.path(), writes)) {
+            String device =
+                    Objects.requireNonNull(names.get(port.at("/device/id").asLong()));
+            for (Kind kind : List.of(Kind.PORT, Kind.SUBINTERFACE)) {
+                present.put(kind.key(api.url(), device, port.path("name").asText()), port);
+            }
+        }
+    }
+
+    /** NetBox shows an interface's MAC address only if it is the primary one. */
+    private void makePrimary(Kind interfaces, List<JsonNode> addresses) throws BackendException {
+        Map<Long, Long> byInterface = addresses.stream()
+                .collect(Collectors.toMap(
+                        address -> address.path("assigned_object_id").asLong(), NetBoxApi::id));
+        List<Write> writes = api.list(interfaces.path(), "id", byInterface.keySet()).stream()
+                .filter(port -> api.isTagged(port) && byInterface.containsKey(NetBoxApi.id(port)))
+                .map(port ->
+                        write(interfaces, port, body().put("primary_mac_address", byInterface.get(NetBoxApi.id(port)))))
+                .toList();
+        api.write("PATCH", interfaces.path(), writes);
+    }
+
+    private void deleteAll(Kind kind, List<JsonNode> objects) throws BackendException {
+        if (!kind.isShared()) {
+            api.write(
+                    "DELETE",
+                    kind.path(),
+                    objects.stream().map(object -> write(kind, object, body())).toList());
+            return;
+        }
+        for (JsonNode object : objects) {
+            if (Dependents.hasTemplates(object) || !deleteIfUnused(kind, object)) {
+                api.write("PATCH", kind.path(), List.of(write(kind, object, tagged(body(), "remove_tags"))));
+            }
+        }
+    }
+
+    private boolean deleteIfUnused(Kind kind, JsonNode object) throws BackendException {
+        var answer = api.send("DELETE", kind.path() + NetBoxApi.id(object) + "/", body());
+        if (answer.status() != 409 && answer.status() != 404) {
+            answer.orRefuse("deleting " + kind + " '" + object.path("display").asText() + "'");
+        }
+        return answer.status() != 409;
+    }
+
+    private ObjectNode body() {
+        return JsonNodeFactory.instance.objectNode().put("changelog_message", message);
+    }
+
+    private ObjectNode tagged(ObjectNode body, String field) {
+        body.putArray(field).addObject().put("slug", api.tag());
+        return body;
+    }
+
+    private static Write write(Kind kind, JsonNode object, ObjectNode body) {
+        return new Write(kind + " '" + object.path("display").asText() + "'", body.put("id", NetBoxApi.id(object)));
+    }
+
+    static String name(ObjectKey key) {
+        return key.kind() + " '" + key.name() + "'";
+    }
+}
