@@ -75,7 +75,7 @@ class Nothing(dict):
 MIGRATION_MODULES = Nothing()
 PYTHON
     netbox migrate --run-syncdb --skip-checks --settings without_migrations
-    DJANGO_SUPERUSER_PASSWORD=admin netbox createsuperuser --noinput --skip-checks --username admin --email admin@example.org \
+    DJANGO_SUPERUSER_PASSWORD='admin' netbox createsuperuser --noinput --skip-checks --username admin --email admin@example.org \
         --settings without_migrations
     kill -INT "$postgres"
     wait "$postgres"
