@@ -38,6 +38,7 @@
     <module>adapters/sd-core</module>
     <module>adapters/kubernetes</module>
     <module>adapters/lifecycle</module>
+    <module>adapters/provisioning</module>
     <module>cli</module>
     <module>test/fixtures</module>
     <module>test/architecture</module>
@@ -232,6 +233,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-lifecycle-adapter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-provisioning-adapter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [netbox]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -28,6 +28,8 @@ LEMMING=0.7.0      # a gNMI device
 KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
 WITH_KUBERNETES='etcd=3.4.16 kubernetes-helm=4.2.0 crane=0.21.6 flux=2.8.8'
 NETBOX=4.7.3
+OPENTOFU=1.11.5    # judges the Config Repo, with Debian's Ansible, Netplan, BIND and dnsmasq
+BUBBLEWRAP=0.11.1
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -179,6 +181,26 @@ install_kubernetes() {
     runs kubernetes "$tools/bin/kube-apiserver" --version
 }
 
+# The programs that read the files of the Config Repo. Netplan runs in bubblewrap, so that it cannot reach the machine's udev or systemd.
+install_config-repo() {
+    need config-repo micromamba || return 1
+    local program found PATH=$PATH:/usr/sbin
+    logged micromamba create -y -p "$tools/config-repo" -c conda-forge "opentofu=$OPENTOFU" "bubblewrap=$BUBBLEWRAP" ||
+        { cannot config-repo "micromamba did not install OpenTofu and bubblewrap, see $log"; return 1; }
+    if ! hash ansible-playbook netplan named-checkzone dnsmasq 2> /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
+        logged apt-get update
+        DEBIAN_FRONTEND=noninteractive logged apt-get install -y --no-install-recommends ansible-core netplan.io bind9-utils dnsmasq-base
+    fi
+    for program in ansible-playbook netplan named-checkzone named-checkconf dnsmasq; do
+        found=$(command -v $program) ||
+            { cannot config-repo "$program is not installed, and only root on a Debian system can add it, see $log"; return 1; }
+        ln -sfn "$found" "$tools/bin/$program"
+    done
+    ln -sfn ../config-repo/bin/bwrap "$tools/bin/bwrap"
+    ln -sfn ../config-repo/bin/tofu "$tools/bin/tofu"
+    runs config-repo "$tools/bin/tofu" version
+}
+
 # Installs the Debian package $1 if there is no program of that name and this user can.
 add_package() {
     if ! command -v "$1" > /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
@@ -253,6 +275,7 @@ version_of() {
         schemathesis) echo $SCHEMATHESIS ;;
         keycloak) echo $KEYCLOAK ;;
         kubernetes) echo $KUBERNETES ;;
+        config-repo) echo $OPENTOFU ;;
         lemming) echo $LEMMING ;;
         netbox) echo $NETBOX ;;
         shellcheck) echo $SHELLCHECK ;;
@@ -260,7 +283,7 @@ version_of() {
     esac
 }
 
-program_of() { case $1 in pygnmi) echo python ;; kubernetes) echo kube-apiserver ;; *) echo "$1" ;; esac; }
+program_of() { case $1 in pygnmi) echo python ;; kubernetes) echo kube-apiserver ;; config-repo) echo tofu ;; *) echo "$1" ;; esac; }
 
 # The stamp is written last: a run that was killed half-way is simply done again.
 install() {
@@ -277,11 +300,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | kubernetes) names+=("$argument") ;;
+        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes) names+=("$argument") ;;
         *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck kubernetes netbox gnmic lemming)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox gnmic lemming)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

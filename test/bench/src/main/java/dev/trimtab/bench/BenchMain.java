@@ -76,6 +76,9 @@ public final class BenchMain {
         if (isAsked(names, "lifecycle.")) {
             new LifecycleBench(folder).run(show);
         }
+        if (isAsked(names, "provisioning.")) {
+            new ProvisioningBench(folder).run(show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

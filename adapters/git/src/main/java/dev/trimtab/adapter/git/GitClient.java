@@ -258,7 +258,8 @@ public final class GitClient implements SystemClient {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
         }
         if (key.kind().equals(PART) && !body.has(OURS)) {
-            return before; // the kit gives back the text that it found; others may have edited the file since
+            // The kit gives back the text that it found, but others may have edited the file since.
+            return before == null ? null : without(key, before);
         }
         String text = key.kind().equals(FILE)
                 ? body.path(TEXT).asText()

@@ -1,6 +1,8 @@
 package dev.trimtab.adapter.git;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -32,8 +34,21 @@ public final class YamlText {
 
     /** One document, with a line break at its end. */
     public static String of(JsonNode json) {
+        return dump(node(json, YamlText::text));
+    }
+
+    /** The same, with a tag such as Ansible's {@code !unsafe} on the values that need it. */
+    public static String of(JsonNode json, String tag, Predicate<String> needsTag) {
+        return dump(node(
+                json,
+                text -> needsTag.test(text)
+                        ? new ScalarNode(new Tag(tag), text, ScalarStyle.DOUBLE_QUOTED)
+                        : text(text)));
+    }
+
+    private static String dump(Node node) {
         var text = new StringBuilder();
-        new Dump(SETTINGS).dumpNode(node(json), new StreamDataWriter() {
+        new Dump(SETTINGS).dumpNode(node, new StreamDataWriter() {
             @Override
             public void write(String piece) {
                 text.append(piece);
@@ -44,21 +59,26 @@ public final class YamlText {
                 text.append(piece, offset, offset + length);
             }
         });
-        return text.toString();
+        // Only YAML 1.1 takes these for line breaks, so the library does not escape them. They are always in double
+        // quotes.
+        return text.toString()
+                .replace("\u0085", "\\u0085")
+                .replace("\u2028", "\\u2028")
+                .replace("\u2029", "\\u2029");
     }
 
-    private static Node node(JsonNode json) {
+    private static Node node(JsonNode json, Function<String, Node> texts) {
         if (json.isObject()) {
             return new MappingNode(
                     Tag.MAP,
                     json.propertyStream()
-                            .map(member -> new NodeTuple(text(member.getKey()), node(member.getValue())))
+                            .map(member -> new NodeTuple(text(member.getKey()), node(member.getValue(), texts)))
                             .toList(),
                     FlowStyle.BLOCK);
         }
         if (json.isArray()) {
             return new SequenceNode(
-                    Tag.SEQ, json.valueStream().map(YamlText::node).toList(), FlowStyle.BLOCK);
+                    Tag.SEQ, json.valueStream().map(item -> node(item, texts)).toList(), FlowStyle.BLOCK);
         }
         if (json.isNumber()) {
             String digits = json.decimalValue().toPlainString();
@@ -66,7 +86,7 @@ public final class YamlText {
         }
         return json.isBoolean() || json.isNull()
                 ? new ScalarNode(json.isNull() ? Tag.NULL : Tag.BOOL, json.asText(), ScalarStyle.PLAIN)
-                : text(json.asText());
+                : texts.apply(json.asText());
     }
 
     private static Node text(String text) {

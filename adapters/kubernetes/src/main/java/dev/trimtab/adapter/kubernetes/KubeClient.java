@@ -1,7 +1,9 @@
 package dev.trimtab.adapter.kubernetes;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -88,6 +90,23 @@ public final class KubeClient implements AutoCloseable {
 
     public KubeConnection connection() {
         return connection;
+    }
+
+    /** The server's version, such as {@code v1.34.3}. */
+    public String version() throws BackendException {
+        String answer = call("asking for its version", () -> Optional.ofNullable(client.raw("/version")))
+                .orElse("");
+        JsonNode version;
+        try {
+            version = JSON.readTree(answer).path("gitVersion");
+        } catch (JsonProcessingException _) {
+            version = MissingNode.getInstance();
+        }
+        if (!version.isTextual()) {
+            throw new BackendRefusedException(
+                    connection + " is no Kubernetes API server: it does not tell its version");
+        }
+        return version.asText();
     }
 
     /** Server-side apply. It takes over the fields that others have changed; the answer is the object as the server holds it. */

@@ -166,6 +166,21 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
+    /** Waits until the system holds what was assigned to it. False if it does not by the deadline. */
+    boolean awaitAssignment(TargetId target, Instant deadline) {
+        synchronized (assignments) {
+            try {
+                while (assignments.containsKey(target) && clock.instant().isBefore(deadline)) {
+                    assignments.wait(Math.max(
+                            1, Duration.between(clock.instant(), deadline).toMillis()));
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+            return !assignments.containsKey(target);
+        }
+    }
+
     /** Leaves it to the next check to {@link #recover}. */
     void assign(TargetId target, Recovery recovery) {
         recoveries.put(target, recovery);
@@ -200,6 +215,7 @@ final class ManagedSystem implements AutoCloseable {
             if (assignments.get(target) == assignment) {
                 if (isReached) {
                     assignments.remove(target);
+                    assignments.notifyAll();
                 }
                 if (isReached && assignment.wanted().isEmpty()) {
                     health.remove(target, address);

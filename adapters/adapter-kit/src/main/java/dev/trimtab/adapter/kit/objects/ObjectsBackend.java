@@ -7,6 +7,7 @@ import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
@@ -20,6 +21,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ObjectsBackend implements Backend {
     private static final Logger log = LoggerFactory.getLogger(ObjectsBackend.class);
+    private static final Duration DELETION_WAIT = Duration.ofSeconds(5);
 
     private final Translation translation;
     private final boolean hasOwnState;
@@ -222,6 +226,17 @@ public final class ObjectsBackend implements Backend {
     @Override
     public List<Remark> remarks(TargetId target) {
         return translator(target).remarks(configurations.getOrDefault(target, MissingNode.getInstance()));
+    }
+
+    /** In the background, the deletion has only been assigned to the systems. */
+    @Override
+    public void awaitDeletion(TargetId target) throws BackendException {
+        Instant deadline = Instant.now().plus(DELETION_WAIT);
+        for (Watched watched : systems.values()) {
+            if (!watched.system().awaitAssignment(target, deadline)) {
+                throw new BackendUnavailableException(watched.system().address() + " still has objects of the target");
+            }
+        }
     }
 
     @Override

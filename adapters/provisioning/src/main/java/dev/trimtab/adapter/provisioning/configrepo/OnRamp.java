@@ -1,0 +1,96 @@
+package dev.trimtab.adapter.provisioning.configrepo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.util.List;
+import java.util.Map;
+
+/** The two files that users of Aether OnRamp edit. */
+final class OnRamp {
+    private static final List<String> GROUPS =
+            List.of("master", "worker", "gnbsim", "oai", "ueransim", "srsran", "ocudu", "oscric", "n3iwf");
+
+    /** Each leaf of the container {@code onramp} with its key in {@code vars/main.yml}. */
+    private static final List<Map.Entry<String, String>> KEYS = List.of(
+            Map.entry("helm-version", "k8s.helm.version"),
+            Map.entry("standalone", "core.standalone"),
+            Map.entry("data-interface", "core.data_iface"),
+            Map.entry("ran-subnet", "core.ran_subnet"),
+            Map.entry("chart", "core.helm.chart_ref"),
+            Map.entry("chart-version", "core.helm.chart_version"),
+            Map.entry("amf-address", "core.amf.ip"),
+            Map.entry("upf-mode", "core.upf.mode"),
+            Map.entry("access-subnet", "core.upf.access_subnet"),
+            Map.entry("core-subnet", "core.upf.core_subnet"));
+
+    private OnRamp() {}
+
+    static void write(Site site, ConfigNode cluster, Output output) throws UntranslatableException {
+        String folder = "onramp/" + cluster.key("name") + "/";
+        output.commented(folder + "hosts.ini", hosts(site, cluster));
+        ObjectNode variables = variables(cluster);
+        if (!variables.isEmpty()) {
+            output.part(folder + "vars/main.yml", variables);
+        }
+    }
+
+    private static String hosts(Site site, ConfigNode cluster) {
+        ConfigNode ssh = cluster.container("ssh");
+        String login =
+                ssh.optionalText("user").map(user -> " ansible_user=" + user).orElse("")
+                        + ssh.optionalText("private-key-file")
+                                .map(file -> " ansible_ssh_private_key_file=" + quoted(file))
+                                .orElse("");
+        List<ConfigNode> nodes = cluster.list("node", "name");
+        var text = new StringBuilder("[all]\n");
+        for (ConfigNode node : nodes) {
+            text.append(node.key("name") + " ansible_host=" + site.host(node).sshHost() + login + "\n");
+        }
+        for (String group : GROUPS) {
+            text.append("\n[" + group + "_nodes]\n");
+            nodes.stream().filter(node -> isIn(node, group)).forEach(node -> text.append(node.key("name") + "\n"));
+        }
+        return text.toString();
+    }
+
+    /** Ansible reads a value as a Python literal if it can, so that a file {@code 1e3} would be a number. */
+    private static String quoted(String file) {
+        return file.matches("[~/a-z].*") ? file : "\"'" + file + "'\"";
+    }
+
+    /** An RKE2 server runs etcd, the control plane and pods. Only the other nodes are workers. */
+    private static boolean isIn(ConfigNode node, String group) {
+        boolean isServer = !node.texts("role").equals(List.of("worker"));
+        return group.equals(isServer ? "master" : "worker")
+                || node.texts("onramp-group").contains(group);
+    }
+
+    private static ObjectNode variables(ConfigNode cluster) {
+        ObjectNode variables = Members.object();
+        ConfigNode onramp = cluster.container("onramp");
+        put(variables, "k8s.rke2.version", cluster.subtree("version"));
+        KEYS.forEach(key -> put(variables, key.getValue(), onramp.subtree(key.getKey())));
+        for (ConfigNode upf : onramp.list("upf", "number")) {
+            String number = upf.key("number");
+            String at = number.equals("0") ? "core.upf.default_upf" : "core.upf.additional_upfs." + number;
+            put(variables, at + ".ip.access", upf.subtree("access-address"));
+            put(variables, at + ".ip.core", upf.subtree("core-address"));
+            put(variables, at + ".ue_ip_pool", upf.subtree("ue-pool"));
+        }
+        return variables;
+    }
+
+    private static void put(ObjectNode into, String key, JsonNode value) {
+        if (value.isMissingNode()) {
+            return;
+        }
+        int dot = key.indexOf('.');
+        if (dot < 0) {
+            into.set(key, value);
+        } else {
+            put(into.withObjectProperty(key.substring(0, dot)), key.substring(dot + 1), value);
+        }
+    }
+}

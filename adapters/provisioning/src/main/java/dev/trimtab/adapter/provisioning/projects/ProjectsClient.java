@@ -1,0 +1,195 @@
+package dev.trimtab.adapter.provisioning.projects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.adapter.kit.objects.SystemClient;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.adapter.kubernetes.KubeKind;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.net.URI;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes projects to API servers. It deletes only objects that carry its annotation, whatever the ledger says. */
+final class ProjectsClient implements SystemClient {
+    /** On what the adapter made. The value is the target. */
+    private static final String CREATED_BY = "trimtab.dev/created-by";
+    /** A cluster's administrator puts it on a namespace that the target may use. */
+    private static final String SHARED_WITH = "trimtab.dev/shared-with";
+
+    private final Clusters clusters;
+
+    ProjectsClient(Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    @Override
+    public List<ObjectKind> kinds() {
+        return List.of(
+                ProjectObjects.CONNECTION,
+                ProjectObjects.NAMESPACE,
+                ProjectObjects.QUOTA,
+                ProjectObjects.ACCOUNT,
+                ProjectObjects.BINDING);
+    }
+
+    @Override
+    public boolean convergesInBackground() {
+        return true;
+    }
+
+    @Override
+    public void put(WantedObject object, boolean isKnown) throws BackendException {
+        ObjectKey key = object.key();
+        Cluster cluster = clusters.get(key.endpoint());
+        if (key.kind().equals(ProjectObjects.CONNECTION)) {
+            cluster.client().version();
+            cluster.noteHeld(key, object.body());
+            return;
+        }
+        if (object.body().path("metadata").has("resourceVersion")) {
+            delete(key); // the kit restores what it found here first; the annotation says whose that is
+            return;
+        }
+        try {
+            cluster.noteHeld(key, apply(cluster, key, object.body().deepCopy()));
+        } catch (BackendRefusedException e) {
+            cluster.noteRefused(key, e.reason());
+            throw e;
+        }
+    }
+
+    private static ObjectNode apply(Cluster cluster, ObjectKey key, ObjectNode body) throws BackendException {
+        String name = ProjectObjects.namespace(key);
+        Optional<ObjectNode> namespace = cluster.client().get(KubeKind.NAMESPACE, "", name);
+        if (namespace.filter(ProjectsClient::isTerminating).isPresent()) {
+            throw new BackendRefusedException("the namespace " + name + " is being deleted");
+        }
+        if (namespace
+                .filter(held -> !has(held, CREATED_BY, cluster) && !has(held, SHARED_WITH, cluster))
+                .isPresent()) {
+            throw new BackendRefusedException("others made the namespace " + name
+                    + "; to let this target use it, run: kubectl annotate namespace " + name + " " + SHARED_WITH + "="
+                    + cluster.target());
+        }
+        boolean isNamespace = key.kind().equals(ProjectObjects.NAMESPACE);
+        Optional<ObjectNode> present = isNamespace ? namespace : get(cluster, key);
+        if (present.isEmpty() || has(present.get(), CREATED_BY, cluster)) {
+            body.withObjectProperty("metadata")
+                    .withObjectProperty("annotations")
+                    .put(CREATED_BY, cluster.target());
+        } else if (matches(body, present.get())) {
+            return present.get(); // such as the account "default", which Kubernetes makes
+        } else if (!isNamespace) {
+            throw new BackendRefusedException("others made the " + key.kind() + " " + key.name());
+        }
+        return cluster.client().apply(ProjectObjects.kubeKind(key.kind()), body);
+    }
+
+    @Override
+    public void delete(ObjectKey key) throws BackendException {
+        Cluster cluster = clusters.get(key.endpoint());
+        if (!key.kind().equals(ProjectObjects.CONNECTION)
+                && !clusters.isWantedByAnother(cluster, key)
+                && get(cluster, key)
+                        .filter(held -> has(held, CREATED_BY, cluster) && !isTerminating(held))
+                        .isPresent()) {
+            cluster.client()
+                    .delete(
+                            ProjectObjects.kubeKind(key.kind()),
+                            ProjectObjects.namespace(key),
+                            ProjectObjects.name(key));
+        }
+        cluster.noteHeld(key, null);
+    }
+
+    @Override
+    public Map<ObjectKey, JsonNode> read(URI system, Collection<ObjectKey> keys) throws BackendException {
+        Cluster cluster = clusters.get(system);
+        Map<ObjectKey, JsonNode> held = new HashMap<>();
+        for (ObjectKey key : keys) {
+            JsonNode object;
+            if (key.kind().equals(ProjectObjects.CONNECTION)) {
+                object = cluster.held(key);
+                if (object != null && cluster.isConfigured()) {
+                    cluster.client().version();
+                }
+            } else {
+                object =
+                        get(cluster, key).filter(found -> !isTerminating(found)).orElse(null);
+                cluster.noteRead(key, object);
+            }
+            if (object != null) {
+                held.put(key, object);
+            }
+        }
+        return held;
+    }
+
+    @Override
+    public boolean isHeld(JsonNode sent, JsonNode held) {
+        return matches(sent, held);
+    }
+
+    /** The API server adds members, and writes an amount in its own way: {@code 1024Mi} is {@code 1Gi}. */
+    static boolean matches(JsonNode sent, JsonNode held) {
+        if (!sent.isObject()) {
+            return sent.equals(held);
+        }
+        return sent.propertyStream().allMatch(member -> {
+            JsonNode present = held.path(member.getKey());
+            boolean isQuota =
+                    member.getKey().equals("hard") && member.getValue().isObject();
+            return isQuota ? hasAmounts(member.getValue(), present) : matches(member.getValue(), present);
+        });
+    }
+
+    private static boolean hasAmounts(JsonNode sent, JsonNode held) {
+        return sent.propertyStream()
+                .allMatch(each -> held.has(each.getKey())
+                        && amount(each.getValue()).compareTo(amount(held.path(each.getKey()))) == 0);
+    }
+
+    private static BigDecimal amount(JsonNode quantity) {
+        return Quantity.getAmountInBytes(new Quantity(quantity.asText())).setScale(3, RoundingMode.UP);
+    }
+
+    private static Optional<ObjectNode> get(Cluster cluster, ObjectKey key) throws BackendException {
+        return cluster.client()
+                .get(ProjectObjects.kubeKind(key.kind()), ProjectObjects.namespace(key), ProjectObjects.name(key));
+    }
+
+    private static boolean has(JsonNode object, String annotation, Cluster cluster) {
+        return object.at("/metadata/annotations").path(annotation).asText().equals(cluster.target());
+    }
+
+    private static boolean isTerminating(JsonNode object) {
+        return object.path("metadata").has("deletionTimestamp");
+    }
+
+    @Override
+    public JsonNode report(URI system) throws BackendException {
+        clusters.poll(system);
+        return MissingNode.getInstance();
+    }
+
+    @Override
+    public void disconnect(URI system) {
+        clusters.disconnect(system);
+    }
+
+    @Override
+    public void close() {
+        clusters.close();
+    }
+}

@@ -1,0 +1,149 @@
+package dev.trimtab.adapter.provisioning.configrepo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files that depend on their present text. */
+final class SharedFilesTest {
+    private static final String VARS = "vars/main.yml";
+    private static final String THEIRS = """
+            ---
+            # Our lab.
+            proxy: {enabled: false}
+            core:
+                standalone: true    # or false
+                values_file: "{{ root }}/values.yaml"
+                password: !vault |
+                  $ANSIBLE_VAULT;1.1;AES256
+                  3132
+
+                data_iface: >-
+                  ens18
+                upf:
+                    additional_upfs: {}
+                amf:
+            # The end.
+            amp: [1, 2]
+            """;
+    private static final String OURS = """
+            {'core': {'standalone': false, 'data_iface': 'on', 'amf': {'ip': '10.0.0.1'}, 'helm': {'chart_ref': '{{ x }}'},
+                      'upf': {'additional_upfs': {'1': {'ue_ip_pool': '10.1.0.0/16'}}}},
+             'k8s': {'rke2': {'version': '1.30'}}}""";
+
+    private final SharedFiles files = new SharedFiles();
+
+    private String merge(String present, String ours) throws Exception {
+        return files.merge(VARS, Optional.of(present), new ObjectMapper().readTree(ours.replace('\'', '"')));
+    }
+
+    @Test
+    void onlyOurKeysChange() throws Exception {
+        assertThat(merge(THEIRS, OURS)).isEqualTo("""
+                ---
+                # Our lab.
+                proxy: {enabled: false}
+                core:
+                # before Trimtab:     standalone: true    # or false
+                    standalone: false  # set by Trimtab
+                    values_file: "{{ root }}/values.yaml"
+                    password: !vault |
+                      $ANSIBLE_VAULT;1.1;AES256
+                      3132
+
+                # before Trimtab:     data_iface: >-
+                # before Trimtab:       ens18
+                    data_iface: "on"  # set by Trimtab
+                    upf:
+                # before Trimtab:         additional_upfs: {}
+                        additional_upfs:  # set by Trimtab
+                          "1":  # set by Trimtab
+                            ue_ip_pool: "10.1.0.0/16"  # set by Trimtab
+                # before Trimtab:     amf:
+                    amf:  # set by Trimtab
+                      ip: "10.0.0.1"  # set by Trimtab
+                    helm:  # set by Trimtab
+                      chart_ref: !unsafe "{{ x }}"  # set by Trimtab
+                # The end.
+                amp: [1, 2]
+                k8s:  # set by Trimtab
+                  rke2:  # set by Trimtab
+                    version: "1.30"  # set by Trimtab
+                """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n"})
+    void theirValuesComeBackAndTheWayDoesNotMatter(String lineBreak) throws Exception {
+        String theirs = THEIRS.replace("\n", lineBreak);
+        String merged = merge(theirs, OURS);
+        String fewer = "{'core': {'standalone': false}}";
+
+        assertThat(merge(merged, OURS)).isEqualTo(merged);
+        assertThat(merge(merged, fewer)).isEqualTo(merge(theirs, fewer));
+        assertThat(files.remove(VARS, merged)).contains(theirs);
+        assertThat(files.remove(VARS, merge("", OURS))).isEmpty();
+    }
+
+    @Test
+    void keysThatOthersAddToOurMappingsStayAndTheirEditsOfOurKeysAreUndone() throws Exception {
+        String ours = "{'core': {'amf': {'ip': 'a'}}}";
+        String edited = merge("", ours) + "    port: 38412\n";
+
+        assertThat(merge(edited, ours)).isEqualTo(edited);
+        assertThat(merge(edited.replace("ip: a", "ip: b"), ours))
+                .contains("ip: a", "port: 38412")
+                .doesNotContain("ip: b");
+        assertThat(files.remove(VARS, edited).orElseThrow())
+                .contains("core:", "amf:", "port: 38412")
+                .doesNotContain("ip:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "password: 'hunter2\ncore: [",
+                "- hunter2",
+                "core: {password: hunter2}",
+                "core: hunter2",
+                "base: &base\n  password: hunter2\ncore: *base\n",
+                "a: &a\n  b: *a\n",
+                "a: hunter2\n---\nb: 1\n"
+            })
+    void aFileThatCannotBeMergedIsRefusedWithoutQuotingIt(String present) {
+        assertThatThrownBy(() -> merge(present, "{'core': {'standalone': false}}"))
+                .isInstanceOf(BackendRefusedException.class)
+                .hasMessageContaining("vars/main.yml cannot be merged")
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void aSerialIsAHashOfTheRecordsOrCountsTheChanges() {
+        String first = zone("a", false, "");
+        String second = zone("b", false, first);
+        assertThat(serial(second)).isNotEqualTo(serial(first));
+        assertThat(zone("a", false, second)).isEqualTo(first);
+
+        assertThat(serial(zone("a", true, ""))).isEqualTo(1);
+        assertThat(zone("a", true, first)).isEqualTo(first);
+        assertThat(serial(zone("b", true, first))).isEqualTo(serial(first) + 1);
+        assertThat(serial(zone("b", true, first.replace("" + serial(first), "4294967295"))))
+                .isEqualTo(1);
+    }
+
+    private static String zone(String host, boolean counts, String present) {
+        return ZoneFile.text(
+                ZoneFile.part("example.org", "ns", "me", Set.of(host + " IN A 10.0.0.1"), counts), present);
+    }
+
+    private static long serial(String zone) {
+        return Long.parseLong(zone.replaceFirst("(?s).* SOA ns. me. (\\d+) .*", "$1"));
+    }
+}
