@@ -23,7 +23,6 @@
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-adapter-git</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -73,6 +72,10 @@
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-adapter-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.semver4j</groupId>
+      <artifactId>semver4j</artifactId>
     </dependency>
     <!-- The adapters that come with the server. -->
     <dependency>

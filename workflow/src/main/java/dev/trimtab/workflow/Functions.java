@@ -43,6 +43,7 @@ final class Functions {
                     new Signature(
                             List.of("url", "job", "within"),
                             List.of("credentials", "parameters", "optional-parameters")),
+            "trimtab.probe", new Signature(List.of("target", "url", "within"), List.of()),
             "source.check", new Signature(List.of("target", "chart", "version"), List.of()),
             "rollout.plan", new Signature(List.of("request"), List.of()),
             "rollout.start-wave", new Signature(List.of("rollout", "wave"), List.of()),

@@ -57,6 +57,7 @@ final class JqFunctions {
         all.put("_match_impl/3", JqRegex::match);
         all.put("_sub_impl/3", JqRegex::substitute);
         all.put("entry/2", new PathEntry());
+        all.put("dnslabel/0", new DnsLabel());
         define(all, scope, "_nwise", "range(0; [length, 1] | max; $n) as $i | .[$i:$i + $n]", "$n");
         define(all, scope, "todate", "todateiso8601");
         define(all, scope, "fromdate", "fromdateiso8601");

@@ -26,7 +26,16 @@ class LibraryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"device-onboarding", "new-site", "rolling-change", "rollout", "slice-from-template"})
+    @ValueSource(
+            strings = {
+                "device-onboarding",
+                "new-site",
+                "rolling-change",
+                "rollout",
+                "accept-version",
+                "slice-isolation",
+                "slice-from-template"
+            })
     void isValidByTheSpecificationAndByTheEngine(String name) throws IOException, FaultyDefinitionException {
         String text = definition(name);
 

@@ -81,7 +81,7 @@ final class RolloutActions {
                 throw new WrongInputException("the targets " + String.join(", ", targets) + " have rollouts of '" + name
                         + "'; name one with --target");
             }
-            if (found.isEmpty() && !name.matches("[0-9a-z][0-9a-z.-]{9,}")) {
+            if (found.isEmpty() && !name.matches("[0-9a-z][0-9a-z.-]*")) {
                 throw new WrongInputException("there is no rollout of '" + name + "'; 'trimtab rollout' lists them");
             }
             return found.path(0).path("id").asText(name);

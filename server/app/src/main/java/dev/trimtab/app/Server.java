@@ -4,6 +4,8 @@ import dev.trimtab.app.adapter.AdapterHost;
 import dev.trimtab.app.adapter.Adapters;
 import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.ci.CredentialFiles;
+import dev.trimtab.app.ci.EndpointProbe;
+import dev.trimtab.app.ci.SourceCheck;
 import dev.trimtab.app.gnmi.GnmiServer;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.CredentialVerifier;
@@ -47,6 +49,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.Canonicalization;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.workflow.runtime.StepFunction;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
@@ -57,6 +60,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -196,7 +200,7 @@ public final class Server implements AutoCloseable {
                         reads,
                         southbound::drives,
                         clock,
-                        RolloutSteps.functions(),
+                        functions(host),
                         new CredentialFiles(config.credentials())),
                 models,
                 authorizer);
@@ -226,6 +230,14 @@ public final class Server implements AutoCloseable {
                 RequestMemory.ofHeap(),
                 supervisor);
         return new Services(targets, plugins, adapters, report, edges);
+    }
+
+    /** The functions of workflows that are written outside their engine. */
+    private static Map<String, StepFunction> functions(AdapterHost host) {
+        Map<String, StepFunction> functions = new HashMap<>(RolloutSteps.functions());
+        functions.put("source.check", new SourceCheck(host::access));
+        functions.put("trimtab.probe", new EndpointProbe(host::access));
+        return Map.copyOf(functions);
     }
 
     /** Models come first, and values in their canonical form: backends and workflows must see both. */

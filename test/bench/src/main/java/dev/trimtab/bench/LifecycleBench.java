@@ -21,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** What a fleet costs the server. The server has a process of its own; the simulated clusters are in this one. */
 final class LifecycleBench {
@@ -30,6 +31,8 @@ final class LifecycleBench {
     private static final int FEW = 10;
     private static final double RATIO_MAX = 2;
     private static final double HEAP_MEGABYTES_MAX = 100;
+    private static final double WAVE_MILLIS_MAX = 2000;
+    private static final int WAVES = 5;
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private final Path folder;
@@ -51,8 +54,11 @@ final class LifecycleBench {
         this.changes = changes;
     }
 
-    /** @param times from the request until the cluster's state says that the new version is ready */
-    private record Cost(Sample times, double megabytes) {
+    /**
+     * @param times from the request until the cluster's state says that the new version is ready
+     * @param waves from the request for a rollout until its first wave, a tenth of the clusters, is committed
+     */
+    private record Cost(Sample times, double megabytes, Sample waves) {
         double millis() {
             return times.p50().toNanos() / 1e6;
         }
@@ -76,6 +82,17 @@ final class LifecycleBench {
         double share = cost.megabytes() / HEAP_MEGABYTES_MAX;
         show.accept(new Row(
                 "lifecycle.heap", workload, cost.megabytes(), "MB", null, "100 MB", share, "at most 1.0", share <= 1));
+        double millis = cost.waves().p50().toNanos() / 1e6;
+        show.accept(new Row(
+                "lifecycle.wave",
+                Math.ceilDiv(many, 10) + " of " + workload,
+                millis,
+                "ms",
+                cost.waves(),
+                "2 s",
+                millis / WAVE_MILLIS_MAX,
+                "at most 1.0",
+                millis <= WAVE_MILLIS_MAX));
     }
 
     private Cost measure(String name, int count) {
@@ -101,8 +118,33 @@ final class LifecycleBench {
                 String version = SimulatedClusters.VERSIONS.get(1 + i / (FEW * bundles.size()));
                 nanos[i % changes] = change(rest, clusters.names().get(pair % FEW), bundles.get(pair / FEW), version);
             }
-            return new Cost(Sample.ofOneByOne(nanos), (server.heapBytes() - empty) / 1e6);
+            double megabytes = (server.heapBytes() - empty) / 1e6;
+            rest.send(
+                    "PUT",
+                    EDGE + "/rollout-policy/slow",
+                    "{\"wave\":[{\"name\":\"first\",\"percent\":10}],\"soak-time\":3600}");
+            rest.send("PATCH", EDGE + "/deployment/" + bundles.getFirst(), "{\"rollout-policy\":\"slow\"}");
+            long[] waves = LongStream.range(0, WAVES)
+                    .map(_ -> startWave(rest, bundles.getFirst()))
+                    .toArray();
+            return new Cost(Sample.ofOneByOne(nanos), megabytes, Sample.ofOneByOne(waves));
         }
+    }
+
+    /** The rollout is aborted afterwards, so that the next one has as much to do. */
+    private static long startWave(Rest rest, String bundle) {
+        ObjectNode request = JSON.createObjectNode()
+                .put("target", "edge")
+                .put("deployment", bundle)
+                .put("version", SimulatedClusters.VERSIONS.getLast());
+        long start = System.nanoTime();
+        String id = rest.send("POST", "/api/v1/rollouts", request.toString())
+                .replaceFirst("(?s).*?\"id\":\"([^\"]+)\".*", "$1");
+        await(() -> rest.send("GET", "/api/v1/rollouts?limit=1", "").contains("\"wave\":1,"));
+        long nanos = System.nanoTime() - start;
+        rest.send("POST", "/api/v1/rollouts/" + id + "/abort", "{\"reason\":\"measured\"}");
+        await(() -> rest.send("GET", "/api/v1/rollouts?limit=1", "").contains("\"rolled-back\""));
+        return nanos;
     }
 
     private static long change(Rest rest, String cluster, String bundle, String version) {

@@ -18,7 +18,7 @@ final class LifecycleBenchTest {
 
         new LifecycleBench(folder, 20, 2, 3).run(rows::add);
 
-        assertThat(rows).extracting(Row::name).containsExactly("lifecycle.change", "lifecycle.heap");
+        assertThat(rows).extracting(Row::name).containsExactly("lifecycle.change", "lifecycle.heap", "lifecycle.wave");
         assertThat(rows).allMatch(row -> row.value() > 0);
     }
 }

@@ -45,7 +45,7 @@ public final class Configurations {
         return answer.put("revision", target.revision().value());
     }
 
-    static JsonNode value(VisibleTarget target, Path path, Content content) {
+    public static JsonNode value(VisibleTarget target, Path path, Content content) {
         List<Match> matches = target.find(path, content, content != Content.CONFIG);
         if (path.elements().stream().noneMatch(dev.trimtab.model.PathElement::hasWildcard)) {
             return matches.isEmpty() ? NullNode.getInstance() : json(target, matches.getFirst(), content);

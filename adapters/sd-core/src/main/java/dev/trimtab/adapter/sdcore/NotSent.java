@@ -3,6 +3,7 @@ package dev.trimtab.adapter.sdcore;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.Omissions;
 import java.util.List;
+import java.util.Optional;
 
 /** What of the Aether model SD-Core does not get, and why. */
 final class NotSent {
@@ -14,6 +15,9 @@ final class NotSent {
         return new Omissions()
                 .always("It is a label for people.", "display-name", "description")
                 .always("It says where the site's hardware is described.", "/site/provisioned")
+                .always(
+                        "It is for the deployment of the slice's own user plane or core.", "/site/slice/own-addresses",
+                        "/site/slice/isolated/deployment", "/site/slice/isolated/shared-upf")
                 .always("A template only gives values to new slices.", "/template")
                 .always(
                         "It is for monitoring, not for the core.",
@@ -57,7 +61,26 @@ final class NotSent {
     private static boolean hasCore(ConfigNode site) {
         ConfigNode services = site.container("connectivity-service");
         return services.container("core-4g").has("endpoint")
-                || services.container("core-5g").has("endpoint");
+                || services.container("core-5g").has("endpoint")
+                || site.list("slice", "slice-id").stream()
+                        .anyMatch(slice ->
+                                slice.container(SdCoreTranslation.ISOLATED).has("core-endpoint"));
+    }
+
+    /** Says it of an isolation that is asked for, as long as the slice does not use what was deployed for it. */
+    static void ofIsolation(ConfigNode slice) {
+        String leaf = "trimtab-aether:isolation";
+        ConfigNode isolated = slice.container(SdCoreTranslation.ISOLATED);
+        Optional<String> wanted = slice.optionalText(leaf);
+        if (wanted.isPresent()
+                && !(isolated.has("deployment")
+                        && isolated.optionalText("deployment").equals(slice.optionalText("upf"))
+                        && isolated.has("core-endpoint") == wanted.get().equals("core"))) {
+            slice.notSent(
+                    leaf,
+                    "The slice is not isolated until the workflow slice-isolation has deployed its own " + wanted.get()
+                            + ".");
+        }
     }
 
     /** Says it of a slice whose generation has no core at its site. */

@@ -32,6 +32,8 @@ public final class SdCoreTranslation implements Translation {
     /** What the webconsole takes as a name. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9-_]{1,255}");
 
+    static final String ISOLATED = "trimtab-aether:isolated";
+
     @Override
     public List<ConfigNode> parts(ConfigNode configuration) {
         return configuration.list("onf-site:site", "site-id");
@@ -42,7 +44,9 @@ public final class SdCoreTranslation implements Translation {
         NotSent.ofSite(site);
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             try {
-                Optional<URI> core = endpoint(core(site, slice), "endpoint");
+                NotSent.ofIsolation(slice);
+                Optional<URI> own = ownCore(slice);
+                Optional<URI> core = own.isPresent() ? own : endpoint(core(site, slice), "endpoint");
                 Optional<URI> home = core.isPresent() ? core : userPlane(site, slice);
                 if (core.isEmpty()) {
                     NotSent.ofSliceWithoutCore(site, slice, groups(site, slice));
@@ -138,6 +142,11 @@ public final class SdCoreTranslation implements Translation {
     private static ConfigNode core(ConfigNode site, ConfigNode slice) {
         String generation = slice.optionalText("connectivity-service").orElse("5g");
         return site.container("connectivity-service").container("core-" + generation);
+    }
+
+    /** The core that was deployed for this slice alone. */
+    static Optional<URI> ownCore(ConfigNode slice) throws UntranslatableException {
+        return endpoint(slice.container(ISOLATED), "core-endpoint");
     }
 
     private static Optional<URI> userPlane(ConfigNode site, ConfigNode slice) throws UntranslatableException {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -86,19 +87,26 @@ final class SiteStates {
     /** Everybody whom the site's cores know, by IMSI. */
     private Map<String, JsonNode> subscribers(ConfigNode site) {
         Map<String, JsonNode> subscribers = new TreeMap<>();
+        List<URI> cores = new ArrayList<>();
         for (String generation : List.of("core-4g", "core-5g")) {
-            ConfigNode core = site.container("connectivity-service").container(generation);
-            address(core)
-                    .map(reports::get)
-                    .ifPresent(report -> report.properties()
-                            .forEach(subscriber -> subscribers.put(subscriber.getKey(), subscriber.getValue())));
+            address(site.container("connectivity-service").container(generation), "endpoint")
+                    .ifPresent(cores::add);
         }
+        for (ConfigNode slice : site.list("slice", "slice-id")) {
+            address(slice.container(SdCoreTranslation.ISOLATED), "core-endpoint")
+                    .ifPresent(cores::add);
+        }
+        cores.stream()
+                .map(reports::get)
+                .filter(Objects::nonNull)
+                .flatMap(JsonNode::propertyStream)
+                .forEach(subscriber -> subscribers.put(subscriber.getKey(), subscriber.getValue()));
         return subscribers;
     }
 
-    private static Optional<URI> address(ConfigNode core) {
+    private static Optional<URI> address(ConfigNode core, String leaf) {
         try {
-            return SdCoreTranslation.endpoint(core, "endpoint");
+            return SdCoreTranslation.endpoint(core, leaf);
         } catch (UntranslatableException e) {
             return Optional.empty(); // the slices of the site say so
         }

@@ -46,7 +46,13 @@ class AccountingTest {
             return Stream.of(pointer);
         }
         String inside = node.kind() == SchemaNode.Kind.LIST ? pointer + "/0/" : pointer + "/";
-        return node.children().stream().flatMap(child -> leaves(child, inside + child.name()));
+        return node.children().stream().flatMap(child -> leaves(child, inside + member(node, child)));
+    }
+
+    /** As in RFC 7951: with its module where that is not the parent's. */
+    private static String member(SchemaNode parent, SchemaNode child) {
+        String module = parent.qualifiedName().replaceFirst(":.*", ":");
+        return child.qualifiedName().startsWith(module) ? child.name() : child.qualifiedName();
     }
 
     /** Does not trust what the translation reads: a leaf without a remark has to make a difference to the objects. */
@@ -55,7 +61,7 @@ class AccountingTest {
     void aLeafIsSentOrExplainedOrRefused(String pointer) throws Exception {
         JsonPointer leaf = JsonPointer.compile(pointer);
         String name = leaf.last().getMatchingProperty();
-        String schema = pointer.replaceAll("/0|onf-[a-z-]+:", "");
+        String schema = pointer.replaceAll("/0|[a-z-]+:", "");
         enterprise
                 .withObject(SITE + "/device-group/0")
                 .set("traffic-class", enterprise.at("/onf-traffic-class:traffic-class/0/traffic-class-id"));

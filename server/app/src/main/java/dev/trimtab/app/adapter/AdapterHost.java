@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -193,7 +194,7 @@ public final class AdapterHost implements AutoCloseable {
             return leases.getOrDefault(target, List.of()).stream()
                     .map(lease -> lease.access)
                     .reduce((_, newer) -> newer)
-                    .orElseGet(() -> new ListedAccess(configured(target, adapter), services.credentials()));
+                    .orElseGet(() -> new ListedAccess(configured(target, adapter::equals), services.credentials()));
         }
 
         synchronized void leave(Lease lease) {
@@ -224,11 +225,16 @@ public final class AdapterHost implements AutoCloseable {
         }
     }
 
-    private AdapterAccess configured(TargetId target, String adapter) {
+    /** What the adapters of a target that run inside the server may use; nothing if it has none. */
+    public Access access(TargetId target) {
+        return new ListedAccess(configured(target, _ -> true), services.credentials());
+    }
+
+    private AdapterAccess configured(TargetId target, Predicate<String> adapter) {
         return services.targets().settings(target).stream()
                 .flatMap(settings -> settings.backends().values().stream())
                 .flatMap(connection -> Stream.ofNullable(connection.adapter()))
-                .filter(embedded -> embedded.name().equals(adapter))
+                .filter(embedded -> adapter.test(embedded.name()))
                 .map(Embedded::access)
                 .findFirst()
                 .orElse(AdapterAccess.NONE);

@@ -1,4 +1,4 @@
-/** What workflows need of the server to reach CI: credentials, and the check of source repositories. */
+/** What workflows need of the server to reach other systems: credentials, source repositories and probes. */
 @NullMarked
 package dev.trimtab.app.ci;
 

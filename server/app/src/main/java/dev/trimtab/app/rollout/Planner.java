@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.semver4j.Semver;
 
 /** Divides the clusters of a deployment into waves. */
 final class Planner {
@@ -27,6 +28,14 @@ final class Planner {
         List<Rollout.Source> sources = sources(deployment, version);
         if (deployment.hold() != null) {
             throw refusal("the deployment '" + deployment.name() + "' is held; " + deployment.hold());
+        }
+        List<String> ahead = deployment.clusters().stream()
+                .filter(cluster -> new Semver(cluster.wanted()).isGreaterThan(version))
+                .map(Cluster::name)
+                .toList();
+        if (!ahead.isEmpty() && !downgrade) {
+            throw refusal(HealthCheck.names(ahead) + " would go back to " + version
+                    + "; if that is meant, start the rollout as a downgrade (--downgrade)");
         }
         if (deployment.clusters().isEmpty()) {
             throw refusal("the deployment '" + deployment.name() + "' has no clusters");

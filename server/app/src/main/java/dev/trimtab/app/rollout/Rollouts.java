@@ -10,7 +10,6 @@ import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.runtime.Configurations;
-import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
 import java.util.List;
@@ -98,11 +97,15 @@ public final class Rollouts {
 
     /** One rollout; a hidden one is not found. */
     public Progress require(Principal principal, String id) {
-        Instance instance = workflows.require(principal, id);
-        if (!instance.workflow().equals(WORKFLOW)) {
-            throw new Failure.NotFound("the workflow instance " + id + " is no rollout").asException();
-        }
-        return new Progress(instance);
+        return workflows
+                .instances(
+                        principal,
+                        instance ->
+                                instance.id().equals(id) && instance.workflow().equals(WORKFLOW))
+                .stream()
+                .findFirst()
+                .map(Progress::new)
+                .orElseThrow(() -> new Failure.NotFound("there is no rollout " + id).asException());
     }
 
     /** With the clusters as {@code principal} may read them. */
