@@ -17,6 +17,8 @@ export const routes: Routes = [
       { path: 'targets/:target/backend', title: 'Backend', loadComponent: () => import('./pages/backend/backend').then(m => m.BackendPage) },
       { path: 'targets/:target/site/:view', title: 'Site', loadComponent: () => import('./pages/site/site').then(m => m.SitePage) },
       { path: 'targets/:target/versions', title: 'Versions and health', loadComponent: () => import('./pages/lifecycle/versions').then(m => m.VersionsPage) },
+      { path: 'targets/:target/rollouts', title: 'Rollouts', loadComponent: () => import('./pages/lifecycle/rollouts').then(m => m.RolloutsPage) },
+      { path: 'targets/:target/rollouts/:id', title: 'Rollout', loadComponent: () => import('./pages/lifecycle/rollout').then(m => m.RolloutPage) },
       { path: 'targets/:target/edit', title: 'Edit', loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/new', title: 'New', data: { isNew: true }, loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/paste', title: 'Paste rows', loadComponent: () => import('./pages/paste/paste').then(m => m.PastePage) },

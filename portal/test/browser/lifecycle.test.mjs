@@ -55,6 +55,37 @@ it('adds a target with an adapter, and shows what its clusters run', async () =>
   await page.getByText('1 cluster', { exact: true }).waitFor();
 });
 
+it('starts a rollout, follows its waves, and pauses and aborts it', async () => {
+  const wave = [
+    { name: 'first', percent: 10 },
+    { name: 'second', percent: 50 },
+  ];
+  const policy = { name: 'slow', wave, 'soak-time': 3600, 'max-absent': 1 };
+  await portal.request('PUT', `${DATA}?path=/rollout-policy[name=slow]`, policy);
+  await portal.request('PUT', `${DATA}?path=/deployment[name=sd-core]/rollout-policy`, 'slow');
+  const page = await portal.signedIn('targets/edge/rollouts');
+  await page.getByLabel('Deployment', { exact: true }).selectOption('sd-core');
+  await page.getByLabel('Version', { exact: true }).selectOption('1.1.0');
+  assert.deepEqual(await findings(page, width => portal.picture(page, `rollouts ${width}`)), []);
+  await page.getByRole('button', { name: 'Start the rollout' }).click();
+
+  const status = page.getByRole('status');
+  await page.getByText('soaking', { exact: true }).waitFor();
+  await row(page, 'edge-01').getByText('1.1.0').waitFor();
+  assert.deepEqual(await findings(page, width => portal.picture(page, `rollout ${width}`)), []);
+  await page.getByLabel('Reason').fill('Lunch');
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await page.getByText('by admin: Lunch').waitFor();
+  await page.getByRole('button', { name: 'Resume' }).click();
+  await status.getByText('running').waitFor();
+
+  await page.getByRole('button', { name: 'Abort', exact: true }).click();
+  await page.getByLabel('Reason').fill('Wrong version');
+  await page.getByRole('button', { name: 'Abort it' }).click();
+  await status.getByText('rolled back').waitFor();
+  await row(page, 'edge-01').getByText('1.0.0').waitFor();
+});
+
 it('shows each backend of a target with its own state', async () => {
   const backend = { name: 'archive', adapter: 'git', option: [{ name: 'repository', value: `${portal.folder}/none.git` }] };
   const place = '/api/v1/targets/system/data?path=/system/targets/target[name=edge]/backend[name=archive]';

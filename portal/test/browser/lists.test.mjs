@@ -90,6 +90,24 @@ describe('a spreadsheet', () => {
     assert.equal(devices.find(device => device['device-id'] === 'berlin-cam-1')['display-name'], 'Camera at the gate');
   });
 
+  it('comes back from XLSX as it was, and a damaged or old CSV file is told apart', async () => {
+    const cards = '/site[site-id=berlin]/sim-card';
+    const page = await portal.signedIn(`targets/acme?path=${cards}`);
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export XLSX' }).click()]);
+    await download.saveAs(new URL('../../target/sim-cards.xlsx', import.meta.url).pathname);
+    await page.getByRole('link', { name: 'Paste rows' }).click();
+    const file = page.getByLabel('XLSX or CSV file');
+    await file.setInputFiles(await download.path());
+    await page.getByText(`0 new, 0 changed, ${(await data('acme', cards)).length} as before`).waitFor();
+
+    const text = 'SIM cards of May\r\n\r\nSIM ID;Display name;ICCID\r\nspare;T\u00fcr;8.9493E+018\r\n';
+    await file.setInputFiles({ name: 'cards.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') });
+    await page.getByRole('cell', { name: 'T\u00fcr' }).waitFor();
+    await page.getByText('A spreadsheet has turned this into a rounded number').waitFor();
+    await file.setInputFiles({ name: 'cards.xlsx', mimeType: 'text/csv', buffer: Buffer.from('PK and nothing more') });
+    await page.getByText('The file cannot be read').waitFor();
+  });
+
   it('can be pasted on the page of the list', async () => {
     const page = await portal.signedIn(KEEPERS);
     await page.getByText('1 to 50').waitFor();
@@ -106,7 +124,7 @@ describe('a spreadsheet', () => {
     const rows = 'IMEI\tdevice-id\tSIM card\tColour\nabc\tone\t\tred\n35100000000098\ttwo\tnowhere\tblue\n';
     await page.getByLabel('Rows').fill(rows);
     const fault = (cell, text) => page.getByRole('cell', { name: cell }).getByText(text).waitFor();
-    await fault('abc', 'This does not have the right form.');
+    await fault('abc', 'An IMEI has 14 to 16 digits, such as');
     await page.getByLabel('Rows').fill(rows.replace('abc', ''));
     await fault('nowhere', 'which does not exist');
     await portal.picture(page, 'rows of a spreadsheet');

@@ -55,16 +55,44 @@ describe('OpenConfig', { skip }, () => {
     assert.ok(all.length > 250 && missing.size > 30, `${all.length} forms, ${missing.size} types`);
 
     const page = await portal.signedIn('targets/openconfig');
+    await page.route(/\/conditions\?/, route => route.fulfill({ json: { inapplicable: [] } })); // also the fields that have a condition
     const news = form => new Set(form.leaves.map(leaf => leaf.type).filter(type => missing.has(type))).size;
     for (let left = all; missing.size && left.length; ) {
       const [form, ...others] = left.filter(news).sort((a, b) => news(b) - news(a));
       if (!form) break;
       await page.goto(`${portal.url}/portal/targets/openconfig/${form.path === '/' ? 'edit' : `new?path=${form.path}`}`);
-      await page.locator('tt-field-row').first().waitFor();
+      await page.locator('tt-field-row, .folded').first().waitFor();
+      await page.locator('.folded').evaluateAll(sections => sections.forEach(section => section.click()));
+      await page.locator('.folded').first().waitFor({ state: 'detached' });
       const drawn = new Set(await page.locator('tt-field-row').filter({ has: page.locator('.control :is(input, select, textarea)') }).evaluateAll(rows => rows.map(row => row.querySelector('label').htmlFor)));
-      for (const { key, type } of form.leaves) if (drawn.has(`field-${key}`)) missing.delete(type);
+      for (const { key, type } of form.leaves) if (drawn.has(`field-${key}`) || drawn.has(`field-${key.replace('config/', '')}`)) missing.delete(type);
       left = others;
     }
     assert.deepEqual([...missing], [], 'types without a control');
+  });
+
+  it('gets an interface whose name is typed once', async () => {
+    const page = await portal.signedIn('targets/openconfig');
+    await page.locator('main .card').first().waitFor();
+    const entries = await page.getByRole('navigation', { name: 'Main' }).getByRole('link').allInnerTexts();
+    assert.equal(new Set(entries).size, entries.length, `${entries}`);
+    for (const path of ['', '?path=/system']) {
+      await page.goto(`${portal.url}/portal/targets/openconfig${path}`);
+      await page.locator('main tt-sub-list-card').first().waitFor();
+      assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
+    }
+
+    await page.goto(`${portal.url}/portal/targets/openconfig/new?path=/openconfig-interfaces:interfaces/interface`);
+    await page.locator('[id="field-name"]').fill('eth0');
+    await page.locator('input[id="field-config/type"]').fill('iana-if-type:ethernetCsmacd');
+    await page.keyboard.press('Escape');
+    await portal.picture(page, 'a new interface');
+    assert.ok((await page.locator('tt-field-row').count()) < 20, 'most of the form is folded');
+    await page.getByRole('button', { name: 'Add to changes' }).click();
+    await page.getByRole('link', { name: 'Changes 1' }).click();
+    await page.getByRole('button', { name: 'Commit' }).click();
+    await page.waitForURL(/history\/\d+$/);
+    const path = '/openconfig-interfaces:interfaces/interface[name=eth0]/config/name';
+    assert.equal(await portal.request('GET', `/api/v1/targets/openconfig/data?path=${path}`), 'eth0');
   });
 });

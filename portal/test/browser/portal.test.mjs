@@ -83,7 +83,7 @@ describe('a value that two people change', () => {
     await page.getByText('changed by you, not committed').waitFor();
     await portal.request('PUT', name, 'Films');
     await page.getByRole('link', { name: 'Changes 1' }).click();
-    await page.getByText('Display name was changed by somebody else').waitFor();
+    await page.getByText('Display name was changed by admin').waitFor();
     await portal.picture(page, 'two people in a review');
     assert.match(await page.locator('tt-conflict-note dl').innerText(), /Now\s+Films\s+Yours\s+Pictures/);
     assert.ok(await page.getByRole('button', { name: 'Commit' }).isDisabled());

@@ -1,5 +1,6 @@
 import { inject, Injectable } from '@angular/core';
 import { formatPath, Path } from '../model/path';
+import type { Operation } from './change-sets';
 import { Http, Query, search } from './http';
 import { AnswerOf, url } from './url';
 import { Problem } from './problem';
@@ -80,9 +81,16 @@ export class Configurations {
     return [...found.references.map(reference => ({ ...reference, target })), ...(found['other-targets'] ?? [])];
   }
 
-  /** Values that a leaf may get. */
-  async picks(target: string, path: Path, prefix: string, query: Query = {}, signal?: AbortSignal): Promise<Pick[]> {
-    return (await this.http.get(url('/api/v1/targets/{target}/pick-list', { target }), { path: formatPath(path), prefix, limit: 50, ...query }, signal)).values;
+  /** Values that a leaf may get. @param typed what its form holds, where the values depend on that */
+  async picks(target: string, path: Path, prefix: string, query: Query = {}, signal?: AbortSignal, typed: Operation[] = []): Promise<Pick[]> {
+    const [list, all] = [url('/api/v1/targets/{target}/pick-list', { target }), { path: formatPath(path), prefix, limit: 50, ...query }];
+    return (await (typed.length ? this.http.post(list, { operations: typed }, all) : this.http.get(list, all, signal))).values;
+  }
+
+  /** The members of a node whose `when` is false with what its form holds. */
+  async inapplicable(target: string, path: Path, typed: Operation[], query: Query): Promise<string[]> {
+    const conditions = url('/api/v1/targets/{target}/conditions', { target });
+    return (await this.http.post(conditions, { operations: typed }, { path: formatPath(path), ...query })).inapplicable;
   }
 }
 
@@ -90,8 +98,8 @@ export class Configurations {
 const EDITED_BYTES_MAX = 500_000;
 const SHOWN_BYTES_MAX = 1_000_000;
 
-/** Longer lists of fields do not fit into a URL: then everything is asked for. */
-const FIELDS_LENGTH_MAX = 3000;
+/** The server takes no longer list of fields: then everything is asked for. */
+const FIELDS_LENGTH_MAX = 2000;
 
 function question(path: Path, query: Query): Query {
   const isLong = String(query['fields'] ?? '').length > FIELDS_LENGTH_MAX;

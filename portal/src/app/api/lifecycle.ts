@@ -44,6 +44,13 @@ export class Lifecycle {
     return this.configurations.list<Cluster>(target, child([], 'cluster'), all, signal);
   }
 
+  /** The versions of a bundle, the highest first. */
+  async versions(target: string, bundle: string, signal?: AbortSignal): Promise<string[]> {
+    const list = child(child([], 'bundle', { name: bundle }), 'version');
+    const { entries } = await this.configurations.list<{ version: string }>(target, list, { fields: 'version' }, signal);
+    return entries.map(({ version }) => version).sort((a, b) => b.localeCompare(a, 'en', { numeric: true }));
+  }
+
   async deployments(target: string, signal?: AbortSignal): Promise<Deployment[]> {
     const query = { fields: 'name,bundle,version', sort: 'name', limit: DEPLOYMENTS_MAX };
     return (await this.configurations.list<Deployment>(target, child([], 'deployment'), query, signal)).entries;

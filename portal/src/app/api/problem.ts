@@ -41,6 +41,11 @@ export class Problem extends Error {
     return new Problem(0, { type: 'unreachable', title: 'The server does not answer', detail: 'Check your connection, then try again. Nothing that you typed here is lost.' });
   }
 
+  /** Something that the portal itself refuses. */
+  static local(detail: string): Problem {
+    return new Problem(0, { detail });
+  }
+
   /** What anything that was thrown is to a user. */
   static from(error: unknown): Problem {
     return error instanceof Problem ? error : new Problem(0, { title: 'This is a fault of the portal', detail: error instanceof Error ? error.message : String(error) });

@@ -24,6 +24,7 @@ export class Transactions {
 
   /** Which rules these changes would break if they were made now, together with those of the change set that `view` names. */
   async check(operations: Operation[], view: Query, signal?: AbortSignal): Promise<Violation[]> {
+    if (!operations.length) return [];
     try {
       const body = { operations: operations.map(({ operation, target, path, value }) => ({ operation, target, path, value })) };
       await this.http.send('POST', url('/api/v1/transactions'), { query: { 'dry-run': true, ...view }, body, signal });

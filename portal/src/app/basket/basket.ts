@@ -1,4 +1,4 @@
-import { computed, inject, Injectable, signal } from '@angular/core';
+import { computed, inject, Injectable, resource, signal } from '@angular/core';
 import { Change, ChangeSets, Committed, Operation } from '../api/change-sets';
 import { Events } from '../api/events';
 import { Problem } from '../api/problem';
@@ -18,6 +18,11 @@ export class Basket {
   readonly id = this.current.asReadonly();
   readonly changes = this.content.asReadonly();
   readonly count = computed(() => this.content().length);
+  /** What they come to: several edits of one place are one difference, and one that is taken back is none. */
+  readonly review = resource({
+    params: () => (this.count() ? { id: this.id()!, changes: this.changes() } : undefined),
+    loader: ({ params, abortSignal }) => this.api.review(params.id, abortSignal),
+  });
   /** What a request for data needs to see these changes; another object after each edit, so that pages read again. */
   readonly view = computed<Query>(() => (this.content().length ? { 'change-set': this.current()! } : {}));
 

@@ -101,7 +101,7 @@ export function isHidden(key: string, layout: Layout, draft: Draft): boolean {
 
 /** What is wrong with a field, in a sentence. */
 export function fault(field: Field, layout: Layout, draft: Draft): string | undefined {
-  if (isHidden(field.key, layout, draft) || field.key in draft.others) return undefined;
+  if (field.repeats || isHidden(field.key, layout, draft) || field.key in draft.others) return undefined;
   if (isMany(field)) {
     const items = draft.lists[field.key];
     const twice = items.find((text, index) => items.indexOf(text) !== index);
@@ -119,7 +119,7 @@ export function jsonOf(field: Field, draft: Draft): unknown {
     const items = draft.lists[field.key];
     return items.length ? items.map(text => valueOf(text, field.schema.items ?? {})) : undefined;
   }
-  const text = draft.text[field.key];
+  const text = draft.text[field.repeats ?? field.key];
   return text ? valueOf(text, field.schema) : undefined;
 }
 

@@ -1,5 +1,6 @@
 import { Component, computed, input } from '@angular/core';
 import { FieldTree, FormField } from '@angular/forms/signals';
+import { Operation } from '../api/change-sets';
 import { Field } from '../model/fields';
 import { brief, titleOf } from '../model/names';
 import { Path } from '../model/path';
@@ -32,6 +33,8 @@ export class FieldRow {
   readonly target = input.required<string>();
   /** The leaf itself. */
   readonly path = input.required<Path>();
+  /** What the form holds. */
+  readonly typed = input<() => Operation[]>(() => []);
   readonly before = input('');
   /** Rules of the model that the value breaks as things are. */
   readonly told = input<string[]>([]);
@@ -40,6 +43,8 @@ export class FieldRow {
   protected readonly schema = computed(() => this.field().schema);
   protected readonly kind = computed(() => controlKind(this.schema()));
   protected readonly label = computed(() => titleOf(this.field().name, this.schema()));
+  /** Only a reference with a predicate depends on the other fields. */
+  protected readonly context = computed(() => (this.schema()['x-yang-leafref']?.includes('[') ? this.typed() : () => []));
   protected readonly unit = computed(() => this.schema()['x-yang-units']);
   /** Nobody counts zeros: 200000000 bits per second is "200 Mbit/s" too. */
   protected readonly inShort = computed(() => {
@@ -54,7 +59,7 @@ export class FieldRow {
     const text = this.schema().type === 'integer' || this.schema()['x-yang-range'] ? rangeText(this.schema()) : '';
     return SIZES.test(text) ? '' : text;
   });
-  protected readonly conditions = computed(() => (this.schema()['x-yang-when'] ?? []).map(when => (inWords(when) === when.expression ? `Only if: ${when.expression}` : inWords(when))));
+  protected readonly conditions = computed(() => (this.schema()['x-yang-when'] ?? []).flatMap(when => when.description ?? []));
   protected readonly rules = computed(() => (this.schema()['x-yang-must'] ?? []).map(inWords));
   protected readonly default = computed(() => (this.schema().default === undefined ? '' : shown(this.schema().default, this.schema())));
   protected readonly empty = computed(() => (this.default() ? `Default: ${this.default()}` : this.field().required ? 'Choose' : 'Not set'));

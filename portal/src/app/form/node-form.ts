@@ -1,17 +1,25 @@
-import { Component, computed, inject, Injector, input, model, output, signal, untracked, viewChild } from '@angular/core';
+import { Component, computed, inject, Injector, input, model, output, resource, signal, untracked, viewChild } from '@angular/core';
 import { FieldTree, form, FormField, FormRoot, validate, ValidationError } from '@angular/forms/signals';
+import { Operation } from '../api/change-sets';
+import { Configurations } from '../api/configurations';
 import { Violation } from '../api/problem';
+import { Basket } from '../basket/basket';
 import { Field, Part } from '../model/fields';
 import { brief, label, titleOf } from '../model/names';
-import { child, contains, descend, parsePath, Path } from '../model/path';
+import { child, contains, descend, formatPath, parsePath, Path } from '../model/path';
 import { check, example } from '../model/values';
+import { latest } from '../ui/latest';
 import { inWords, ViolationNote } from '../ui/violation-note';
 import { ContestedNote } from './contested-note';
-import { Choice, choices, Draft, isHidden, isMany } from './draft';
+import { Choice, choices, Draft, fault, isHidden, isMany, objectOf } from './draft';
 import { FieldRow } from './field-row';
 import { JsonEditor } from './json-editor';
 import { Mistake, mistakes, wayOf } from './mistakes';
 import { NodeDocument } from './node-document';
+import { operations } from './operations';
+
+/** A form with more fields folds the sections in which nothing is needed or set. */
+const UNFOLDED_MAX = 25;
 
 /** Answers with the faults that the server found. */
 export type Save = () => Promise<Violation[]>;
@@ -25,6 +33,8 @@ export type Save = () => Promise<Violation[]>;
 })
 export class NodeForm {
   private readonly injector = inject(Injector);
+  private readonly configurations = inject(Configurations);
+  private readonly basket = inject(Basket);
   readonly document = input.required<NodeDocument>();
   readonly target = input.required<string>();
   /** That of the list for a new entry. */
@@ -64,6 +74,7 @@ export class NodeForm {
       isThere: !part.schema['x-yang-presence'] || !!this.draft().text[part.key],
       about: brief(part.schema.description),
       items: this.items(part),
+      isFolded: this.folded().has(part.key) && !part.fields.some(field => this.draft().text[field.key]) && !this.marks().some(({ key }) => parentOf(key) === part.key),
     })),
   );
   /** Where the node is, or will be. Who asks for the values of a leaf names the entry, which need not exist. */
@@ -73,11 +84,47 @@ export class NodeForm {
     const values = keys.map(({ name, schema }) => [name, check(this.draft().text[name], schema) ? example(schema) : this.draft().text[name]]);
     return child(this.path().slice(0, -1), this.path().at(-1)!.name, Object.fromEntries(values));
   });
+  private readonly folded = computed(() => {
+    const { text, lists } = this.before();
+    const matters = (field: Field) => field.required || field.repeats || text[field.key] || lists[field.key]?.length;
+    const quiet = this.layout().parts.filter(part => part.key && !text[part.key] && !part.fields.some(matters));
+    return new Set(this.fields().length > UNFOLDED_MAX ? quiet.map(part => part.key) : []);
+  });
+  /** Those that are shown only where their `when` is true. One in a choice is shown with its case. */
+  private readonly conditional = computed(() => {
+    const nodes = [...this.layout().parts, ...this.fields()];
+    return new Set(nodes.filter(({ key, schema }) => key && schema['x-yang-when'] && !schema['x-yang-choice']).map(({ key }) => key));
+  });
+  private readonly conditions = resource({
+    params: () => (this.conditional().size ? { draft: this.draft(), view: this.basket.view() } : undefined),
+    loader: async ({ params: { view }, abortSignal }): Promise<string[]> => {
+      await new Promise(done => setTimeout(done, 150)); // until somebody has stopped typing
+      abortSignal.throwIfAborted();
+      return this.configurations.inapplicable(this.target(), this.place(), this.typed(), view).catch(() => []); // then all are shown
+    },
+  });
+  private readonly inapplicable = latest(this.conditions, this.document);
+  /** What the form holds, without the values that do not fit their type yet. */
+  protected readonly typed = (): Operation[] => {
+    const [layout, place, draft] = [this.layout(), this.place(), structuredClone(this.draft())];
+    for (const field of this.fields().filter(one => fault(one, layout, draft))) {
+      if (isMany(field)) draft.lists[field.key] = [];
+      else draft.text[field.key] = field.isKey ? (place.at(-1)?.keys[field.name] ?? '') : '';
+    }
+    if (!this.isNew()) return operations(layout, this.before(), draft, this.target(), place);
+    return [{ operation: 'replace', target: this.target(), path: formatPath(place), value: objectOf('', layout, draft) }];
+  };
   protected readonly isMany = isMany;
   protected readonly label = label;
 
   private isHidden(key: string): boolean {
-    return isHidden(key, this.layout(), this.draft());
+    return isHidden(key, this.layout(), this.draft()) || (this.inapplicable() ?? []).some(node => isWithin(key, node) && this.conditional().has(node) && this.isEmpty(node));
+  }
+
+  /** A value that does not apply any more stays in sight until somebody removes it. */
+  private isEmpty(node: string): boolean {
+    const { text, lists } = this.draft();
+    return !text[node] && !this.fields().some(({ key }) => isWithin(key, node) && (text[key] || lists[key]?.length));
   }
 
   /** The fields in the order of the model; a choice stands before the first of its fields, or last if it has containers only. */
@@ -86,7 +133,7 @@ export class NodeForm {
     const items = part.fields.flatMap(field => {
       const at = waiting.findIndex(choice => choice.members.some(member => member.key === field.key));
       const choice = at < 0 ? [] : waiting.splice(at, 1).map(found => ({ choice: found }));
-      const isShown = !this.isHidden(field.key) && (this.isNew() || !field.isKey);
+      const isShown = !field.repeats && !this.isHidden(field.key) && (this.isNew() || !field.isKey);
       return [...choice, ...(isShown ? [{ field }] : [])];
     });
     return [...items, ...waiting.map(choice => ({ choice }))];
@@ -154,6 +201,12 @@ export class NodeForm {
     }
   }
 
+  protected readonly opened = signal<string[]>([]);
+
+  protected open(part: Part): void {
+    this.opened.update(keys => [...keys, part.key]);
+  }
+
   protected name(part: Part): string {
     return part.key ? titleOf(part.key.split('/').join(' '), part.schema) : '';
   }
@@ -165,6 +218,10 @@ export class NodeForm {
   protected was(field: Field): string {
     return isMany(field) ? String(this.before().lists[field.key]) : this.before().text[field.key];
   }
+}
+
+function isWithin(key: string, node: string): boolean {
+  return key === node || key.startsWith(`${node}/`);
 }
 
 function parentOf(key: string): string {

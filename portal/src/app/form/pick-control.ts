@@ -1,6 +1,7 @@
 import { Component, computed, ElementRef, inject, input, model, output, resource, signal, viewChild } from '@angular/core';
 import { FormValueControl } from '@angular/forms/signals';
 import { MatAutocompleteModule } from '@angular/material/autocomplete';
+import { Operation } from '../api/change-sets';
 import { Configurations, Pick } from '../api/configurations';
 import { Basket } from '../basket/basket';
 import { withoutModule } from '../model/names';
@@ -14,7 +15,7 @@ import { latest } from '../ui/latest';
   template: `
     <input
       #text class="input" autocomplete="off" [id]="id()" [placeholder]="placeholder()" [attr.aria-invalid]="touched() && invalid()"
-      [value]="value()" [matAutocomplete]="list" (focus)="prefix.set('')" (input)="type(text.value)" (blur)="touch.emit()"
+      [value]="value()" [matAutocomplete]="list" (focus)="prefix.set(''); visits.set(visits() + 1)" (input)="type(text.value)" (blur)="touch.emit()"
     />
     <mat-autocomplete #list="matAutocomplete" (optionSelected)="value.set($event.option.value)">
       @for (pick of shown() ?? []; track pick.value) {
@@ -38,12 +39,17 @@ export class PickControl implements FormValueControl<string> {
   /** The leaf. */
   readonly path = input.required<Path>();
 
+  /** What the form holds, asked for whenever values are looked up. */
+  readonly typed = input<() => Operation[]>(() => []);
+
   /** What was typed; nothing is asked for before somebody comes to the field. */
   protected readonly prefix = signal<string | undefined>(undefined);
+  /** Other fields may have changed since the last one. */
+  protected readonly visits = signal(0);
   private readonly question = computed(() => (this.prefix() === undefined ? undefined : formatPath(this.path())));
   private readonly picks = resource({
-    params: () => (this.question() ? { path: this.question()!, prefix: this.prefix()! } : undefined),
-    loader: ({ params: { path, prefix }, abortSignal }) => this.api.picks(this.target(), parsePath(path), prefix, this.basket.view(), abortSignal).catch(() => []),
+    params: () => (this.question() ? { path: this.question()!, prefix: this.prefix()!, visit: this.visits() } : undefined),
+    loader: ({ params: { path, prefix }, abortSignal }) => this.api.picks(this.target(), parsePath(path), prefix, this.basket.view(), abortSignal, this.typed()()).catch(() => []),
   });
   protected readonly shown = latest<Pick[]>(this.picks);
 

@@ -17,7 +17,7 @@ export function columns(list: Schema): Columns {
   const keys = keysOf(list);
   const fields = layout(list, keys)
     .parts.flatMap(part => part.fields)
-    .filter(field => !field.isKey && !TITLES.includes(field.key) && isShort(field));
+    .filter(field => !field.isKey && !field.repeats && !TITLES.includes(field.key) && isShort(field));
   const hinted = list['x-hint']?.column?.flatMap(key => fields.find(field => field.key === key) ?? []);
   const [needed, set] = [fields.filter(field => field.required), fields.filter(field => !isState(field.schema))];
   const chosen = new Set([...new Set([...needed, ...set, ...fields])].slice(0, COLUMNS_MAX));

@@ -8,6 +8,8 @@ export interface Field {
   schema: Schema;
   required: boolean;
   isKey: boolean;
+  /** The key that refers to this leaf, and so always has its value: OpenConfig's `name` and `config/name`. */
+  repeats?: string;
 }
 
 /** The fields that belong together: those of the node itself, then one part for each container in it, however deep. */
@@ -36,7 +38,25 @@ export function layout(node: Schema, keys: readonly string[] = []): Layout {
   const all: Layout = { parts: [], lists: [] };
   add(node, '', '', keys, all);
   all.parts = all.parts.filter(part => part.fields.length > 0 || part.schema['x-yang-presence']);
+  const fields = all.parts.flatMap(part => part.fields);
+  for (const key of fields.filter(field => field.isKey)) {
+    const inner = key.schema['x-yang-leafref']?.replace(/[\w.-]+:/g, '').match(/^\.\.\/([^.].*)$/)?.[1];
+    const referred = fields.find(field => field.key === inner && !field.isKey);
+    if (!referred) continue;
+    referred.repeats = key.key;
+    key.schema = { ...referred.schema, title: key.schema.title };
+  }
   return all;
+}
+
+/** What to ask for to get all values of a node and none of its lists: a container without a list in it is named as a whole. */
+export function fieldsQuery({ parts, lists }: Layout): string {
+  const shortest = (key: string) => {
+    const names = key.split('/');
+    const end = names.findIndex((_, index) => !lists.some(list => list.key.startsWith(`${names.slice(0, index + 1).join('/')}/`)));
+    return names.slice(0, end + 1).join('/');
+  };
+  return [...new Set(parts.flatMap(part => part.fields).map(field => shortest(field.key)))].join(',');
 }
 
 function add(node: Schema, prefix: string, name: string, keys: readonly string[], all: Layout): void {

@@ -12,7 +12,7 @@ export interface Line {
 export function linesOf(value: unknown, schema: Schema = {}, name = ''): Line[] {
   if (value === undefined) return [];
   if (Array.isArray(value) && value.some(isObject)) {
-    return value.flatMap(item => linesOfEntry(item as Record<string, unknown>, schema.items, name));
+    return value.flatMap(item => linesOfEntry(item as Record<string, unknown>, schema.items ?? schema, name));
   }
   if (isObject(value)) {
     const lines = linesOfMembers(Object.entries(value), schema, name);
@@ -30,7 +30,7 @@ function linesOfEntry(entry: Record<string, unknown>, schema: Schema | undefined
 
 function linesOfMembers(entries: [string, unknown][], schema: Schema = {}, name: string): Line[] {
   const known = new Map(members(schema));
-  return entries.flatMap(([key, item]) => linesOf(item, known.get(withoutModule(key)), [name, label(key)].filter(Boolean).join(', ')));
+  return entries.flatMap(([key, item]) => linesOf(item, known.get(key) ?? known.get(withoutModule(key)), [name, label(key)].filter(Boolean).join(', ')));
 }
 
 function isObject(value: unknown): value is object {

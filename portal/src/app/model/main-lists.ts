@@ -24,7 +24,13 @@ export function mainLists(root: Schema): MainLists {
     .filter(([, schema]) => !isState(schema) && ['list', 'container'].includes(schema['x-yang-kind'] ?? ''))
     .slice(0, MAX)
     .map(([name, schema]) => entry(name, schema, []));
-  return { top };
+  const isTwice = (list: MainList) => top.some(other => other !== list && other.name === list.name);
+  return { top: top.map(list => (isTwice(list) ? { ...list, name: `${list.name} (${distinction(list.path)})` } : list)) };
+}
+
+/** What tells lists of one name apart: the module of the top node where that is named, else the node. */
+function distinction([{ name }]: Path): string {
+  return name.split(':')[0];
 }
 
 function hinted(menu: NonNullable<Schema['x-menu']>): MainLists {

@@ -57,10 +57,13 @@ export interface Schema {
   'x-yang-secret'?: boolean;
   'x-yang-units'?: string;
   'x-yang-type'?: string;
+  /** Of a text with a pattern: the type's name. */
+  'x-yang-typedef'?: string;
   'x-yang-leafref'?: string;
   'x-refers-to-model'?: string;
   'x-yang-bits'?: string;
   'x-yang-base'?: string[];
+  'x-yang-pattern-message'?: string;
   'x-yang-range'?: string;
   'x-yang-must'?: Condition[];
   'x-yang-when'?: Condition[];

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { damageOf } from './damage';
 import { Schema } from './schema';
-import { cellsOf, fieldFor, headersOf, sheetFields, sheetOf, textsOf } from './sheet';
+import { cellsOf, fieldFor, headersOf, sheetFields, csvOf, tableIn, tableOf, textsOf } from './sheet';
+
+const sheetOf = (...args: Parameters<typeof tableOf>) => csvOf(tableOf(...args));
 
 const leaf = (schema: Schema): Schema => ({ 'x-yang-kind': 'leaf', ...schema });
 const uplink = { 'x-yang-kind': 'container', properties: { uplink: leaf({ type: 'integer' }) } } as const;
@@ -53,5 +56,21 @@ describe('a sheet', () => {
     assert.equal(fieldFor('mbr/uplink', FIELDS)?.key, 'mbr/uplink');
     assert.equal(fieldFor('Uplink', FIELDS), undefined);
     assert.deepEqual(textsOf('allow all', FIELDS[2].schema), ['ALLOW-ALL']);
+  });
+});
+
+describe('rows from a spreadsheet', () => {
+  const fields = sheetFields({ 'x-yang-key': 'sim-id', items: { properties: { 'sim-id': { type: 'string' }, imsi: { type: 'string' } } } });
+
+  it('begin at the line that names the columns', () => {
+    assert.deepEqual(tableIn('SIM cards, bought in May\n\nSIM ID;IMSI\na;001', fields), [['SIM ID', 'IMSI'], ['a', '001']]);
+    assert.deepEqual(tableIn('\nsim-id\na,b', fields), [['sim-id'], ['a,b']]);
+  });
+
+  it('are refused where they were taken for numbers', () => {
+    assert.match(damageOf('8.9493E+018', '') ?? '', /rounded number/);
+    assert.match(damageOf('10203', '010203') ?? '', /zeros at the start of 010203/);
+    assert.match(damageOf('8949300000000010000', '8949300000000009999') ?? '', /last digits/);
+    assert.deepEqual([damageOf('10204', '010203'), damageOf('1E+5', '1E+5'), damageOf('0', '0')], [undefined, undefined, undefined]);
   });
 });

@@ -8,7 +8,7 @@ import { enumText, toText } from './values';
 /** A column for each value of an entry, the keys first; lists inside it do not fit into a cell. */
 export function sheetFields(list: Schema): Field[] {
   const all = layout(list, keysOf(list)).parts.filter(part => !isState(part.schema)).flatMap(part => part.fields);
-  const fields = all.filter(field => !isState(field.schema) && field.schema['x-yang-kind'] !== 'anydata');
+  const fields = all.filter(field => !field.repeats && !isState(field.schema) && field.schema['x-yang-kind'] !== 'anydata');
   return [...fields.filter(field => field.isKey), ...fields.filter(field => !field.isKey)];
 }
 
@@ -22,13 +22,12 @@ function whole(field: Field): string {
   return label(field.key.split('/').join(' '));
 }
 
-/** The file, in the form that spreadsheets open with a double click. */
-export function sheetOf(fields: Field[], entries: unknown[]): string {
-  const rows = entries.map(entry => fields.map(field => cellOf(valueAt(entry, field.key), field.schema)));
-  return csvOf([headersOf(fields), ...rows]);
+/** The header, and a row for each entry. */
+export function tableOf(fields: Field[], entries: unknown[]): string[][] {
+  return [headersOf(fields), ...entries.map(entry => fields.map(field => cellOf(valueAt(entry, field.key), field.schema)))];
 }
 
-/** Rows of texts as such a file. */
+/** Rows of texts in the form that spreadsheets open with a double click. */
 export function csvOf(rows: string[][]): string {
   return '\ufeff' + rows.map(row => row.map(cell => escaped(harmless(cell))).join(',') + '\r\n').join('');
 }
@@ -50,8 +49,27 @@ function escaped(cell: string): string {
 
 /** The cells of what was copied from a spreadsheet, or of a CSV file; empty lines are left out. */
 export function cellsOf(text: string): string[][] {
-  const firstLine = text.slice(0, text.search(/[\r\n]|$/));
-  const separator = ['\t', ';', ','].find(sign => firstLine.includes(sign)) ?? '\t';
+  const firstLine = text.match(/[^\r\n\ufeff]+/)?.[0] ?? '';
+  return cellsBetween(SEPARATORS.find(sign => firstLine.includes(sign)) ?? '\t', text);
+}
+
+const SEPARATORS = ['\t', ';', ','];
+/** How far down the header is looked for. */
+const TITLE_LINES_MAX = 20;
+
+/** The cells from the header on. That is the line that names the most fields; a title above it is left out. */
+export function tableIn(text: string, fields: Field[]): string[][] {
+  let best = { known: 0, table: cellsOf(text) };
+  for (const rows of [best.table, ...SEPARATORS.map(sign => cellsBetween(sign, text))]) {
+    rows.slice(0, TITLE_LINES_MAX).forEach((row, index) => {
+      const known = new Set(row.flatMap(cell => fieldFor(cell, fields) ?? [])).size;
+      if (known > best.known) best = { known, table: rows.slice(index) };
+    });
+  }
+  return best.table;
+}
+
+function cellsBetween(separator: string, text: string): string[][] {
   const rows: string[][] = [[]];
   const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n|\\n|\\r|$)`, 'gy');
   for (const [all, inQuotes, plain, end] of text.replace(/^\ufeff/, '').matchAll(cell)) {

@@ -95,7 +95,25 @@ function checkString(text: string, schema: Schema): string | undefined {
   if (length > maxLength) return `Must have at most ${maxLength} characters.`;
   const patterns = [schema, ...(schema.allOf ?? [])];
   const fits = patterns.every(part => matches(text, part.pattern) !== false && matches(text, part.not?.pattern) !== true);
-  return fits ? undefined : 'This does not have the right form.';
+  return fits ? undefined : ruleOf(schema);
+}
+
+/** Of the types of RFC 6991, whose patterns nobody can read. */
+const STANDARD_RULES: [RegExp, string][] = [
+  [/^ipv4-address/, 'Write an IPv4 address, such as 192.0.2.1.'],
+  [/^ipv6-address/, 'Write an IPv6 address, such as 2001:db8::1.'],
+  [/^ipv4-prefix$/, 'Write an IPv4 prefix, such as 192.0.2.0/24.'],
+  [/^ipv6-prefix$/, 'Write an IPv6 prefix, such as 2001:db8::/32.'],
+  [/^mac-address$/, 'Write a MAC address, such as 00:00:5e:00:53:01.'],
+  [/^domain-name$/, 'Write a host name, such as core.example.org.'],
+  [/^date-and-time$/, 'Write a time with its zone, such as 2027-01-31T22:00:00Z.'],
+];
+
+/** What a text must look like: in the model's words, else as its pattern. */
+function ruleOf(schema: Schema): string {
+  const standard = STANDARD_RULES.find(([name]) => name.test(schema['x-yang-typedef'] ?? ''))?.[1];
+  const pattern = schema.pattern?.replace(/^\^\(\?:(.*)\)\$$/, '$1');
+  return schema['x-yang-pattern-message'] ?? standard ?? (pattern ? `Must match the pattern ${pattern}` : 'This does not have the right form.');
 }
 
 /** Nothing where there is no pattern, or one that this browser cannot read: the server checks it then. */

@@ -12,7 +12,10 @@ export const SITE_VIEWS = [
   { name: 'Bill of materials', route: ['site', 'materials'] },
 ];
 
-const LIFECYCLE_VIEWS = [{ name: 'Versions and health', route: ['versions'] }];
+const LIFECYCLE_VIEWS = [
+  { name: 'Versions and health', route: ['versions'] },
+  { name: 'Rollouts', route: ['rollouts'] },
+];
 
 /** The views of a whole target, or of one of its outermost entries. */
 export function viewsOf(model: string, isEntry: boolean): View[] {

@@ -56,6 +56,7 @@ const CONSEQUENCES: Record<string, string> = {
     section:not(.tight) { display: grid; gap: 10px; }
     .bad { border-color: var(--bad); }
     .main { border-color: var(--accent); }
+    tt-ago { white-space: nowrap; }
     summary { cursor: pointer; }
   `,
 })
@@ -90,6 +91,10 @@ export class BackendPage {
   /** Then it has nothing but what it got from here. */
   protected readonly isExclusive = computed(() => this.connection().exclusive || this.connection().adapter || this.backends().length);
   protected readonly where = computed(() => (this.backends().length ? 'Each backend gets every change, and has its own outcome' : whereIs(this.connection())));
+  /** Those that need somebody first. */
+  protected readonly systems = computed(() =>
+    (this.shown()?.state?.system ?? []).toSorted((a, b) => Number(a.status === 'in-sync') - Number(b.status === 'in-sync') || a.name.localeCompare(b.name)),
+  );
   /** Of a target that has more than its connection. */
   protected readonly backends = computed(() =>
     (this.shown()?.state?.backend ?? [])

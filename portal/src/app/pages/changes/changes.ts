@@ -1,6 +1,5 @@
-import { Component, computed, inject, resource, signal, viewChild } from '@angular/core';
+import { Component, computed, inject, signal, viewChild } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
-import { ChangeSets } from '../../api/change-sets';
 import { Conflict } from '../../api/problem';
 import { Basket } from '../../basket/basket';
 import { Attempt } from '../../ui/attempt';
@@ -21,7 +20,6 @@ import { ConflictNote } from './conflict-note';
   styleUrl: './changes.scss',
 })
 export class ChangesPage {
-  private readonly api = inject(ChangeSets);
   private readonly router = inject(Router);
   protected readonly basket = inject(Basket);
 
@@ -29,10 +27,7 @@ export class ChangesPage {
   protected readonly attempt = new Attempt();
   /** Whether somebody wants to discard everything, until they have said so again. */
   protected readonly isDiscarding = signal(false);
-  protected readonly review = resource({
-    params: () => (this.basket.count() ? { id: this.basket.id()!, changes: this.basket.changes() } : undefined),
-    loader: ({ params, abortSignal }) => this.api.review(params.id, abortSignal),
-  });
+  protected readonly review = this.basket.review;
   /** The page stays as it is while the changes are checked again. */
   protected readonly shown = latest(this.review, this.basket.id);
   protected readonly edits = computed(() => this.shown()?.edits ?? []);
@@ -46,6 +41,10 @@ export class ChangesPage {
     return `${first.leaf || verb !== 'Set' ? verb : 'Add'} ${what}${others.length ? ` and ${others.length} more` : ''}`;
   });
   protected readonly heading = computed(() => `${this.edits().length} change${this.edits().length === 1 ? '' : 's'}, not committed yet`);
+
+  constructor() {
+    this.review.reload(); // others may have changed the same places since
+  }
 
   protected undo(place: { target: string; path: string }): Promise<void> {
     return this.run(() => this.basket.undo(place.target, place.path));

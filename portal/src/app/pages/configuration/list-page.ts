@@ -12,7 +12,7 @@ import { understand } from '../../model/filter';
 import { brief, entryTitle, inSentence, pluralOf, titleOf } from '../../model/names';
 import { entryOf, formatPath, Path } from '../../model/path';
 import { isState, Schema } from '../../model/schema';
-import { sheetFields, sheetOf } from '../../model/sheet';
+import { csvOf, sheetFields, tableOf } from '../../model/sheet';
 import { Attempt } from '../../ui/attempt';
 import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';
@@ -61,6 +61,8 @@ export class ListPage {
   protected readonly columns = computed<Columns>(() => columns(this.schema()));
   private readonly write = writeAccess(this.target, this.path);
   protected readonly mayAdd = computed(() => this.write() === 'all' && !isState(this.schema()) && !this.view.revision());
+  /** Only while the entries are shown in their own order. */
+  protected readonly mayMove = computed(() => this.mayAdd() && this.schema()['x-yang-ordered-by'] === 'user' && !this.sort() && !this.text());
   protected readonly addQuery = computed(() => ({ path: formatPath(this.path()) }));
 
   private readonly url = toSignal(this.route.queryParamMap, { requireSync: true });
@@ -167,11 +169,26 @@ export class ListPage {
   }
 
   /** Everything that matches, on all pages, with all values that a sheet can hold. */
-  protected async export(): Promise<void> {
+  protected async export(format: 'csv' | 'xlsx'): Promise<void> {
     await this.attempt.run(async () => {
       const fields = sheetFields(this.schema());
       const { entries } = await this.api.list<Entry>(this.target(), this.path(), { ...this.wanted(), fields: fields.map(field => field.key).join(',') });
-      saveFile(`${this.target()}-${this.name()}.csv`, 'text/csv', sheetOf(fields, entries));
+      const [name, table] = [`${this.target()}-${this.name()}.${format}`, tableOf(fields, entries)];
+      if (format === 'csv') return saveFile(name, 'text/csv', csvOf(table));
+      const { XLSX_TYPE, xlsxOf } = await import('../../model/xlsx');
+      saveFile(name, XLSX_TYPE, xlsxOf(table));
+    });
+  }
+
+  /** Swaps an entry with its neighbour. Only a whole list can be given another order. */
+  protected async move(entry: Entry, by: number): Promise<void> {
+    await this.attempt.run(async () => {
+      const [target, path] = [this.target(), this.path()];
+      const all = (await this.api.getShown(target, path, { defaults: false, content: 'config', ...this.basket.view() })) as Entry[];
+      const at = all.findIndex(one => formatPath(this.place(one)) === formatPath(this.place(entry)));
+      if (at < 0 || !all[at + by]) return;
+      [all[at], all[at + by]] = [all[at + by], all[at]];
+      await this.basket.add([{ operation: 'replace', target, path: formatPath(path), value: all }]);
     });
   }
 }

@@ -8,7 +8,7 @@ import { Session } from '../../api/session';
 import { SYSTEM } from '../../api/targets';
 import { writeAccess } from '../../api/rights';
 import { Basket } from '../../basket/basket';
-import { Field, layout, Part, valueAt } from '../../model/fields';
+import { Field, fieldsQuery, layout, Part, valueAt } from '../../model/fields';
 import { brief, entryTitle, titleOf } from '../../model/names';
 import { nameOf } from '../../model/objects';
 import { child, contains, descend, formatPath, isEntry, parsePath, Path } from '../../model/path';
@@ -98,7 +98,7 @@ export class NodePage {
 
   /** The leaves by name: without that the answer would have all entries of all lists below. */
   private fields(): string {
-    return this.layout().parts.flatMap(part => part.fields).map(field => field.key).join(',');
+    return fieldsQuery(this.layout());
   }
 
   /** A container in which nothing is set is no mistake. Without `fields` everything is read. */

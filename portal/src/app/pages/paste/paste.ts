@@ -10,13 +10,14 @@ import { Field, layout, writable } from '../../model/fields';
 import { inSentence, plural } from '../../model/names';
 import { parsePath, schemaPath } from '../../model/path';
 import { keysOf } from '../../model/schema';
-import { cellsOf, fieldFor, headersOf, sheetFields } from '../../model/sheet';
+import { fieldFor, headersOf, sheetFields, tableIn } from '../../model/sheet';
 import { Attempt } from '../../ui/attempt';
 import { Crumbs } from '../../ui/crumbs';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { inWords, ViolationNote } from '../../ui/violation-note';
+import { textOfFile } from './file';
 import { identity, isWrong, judged, rowsOf } from './rows';
 
 const ROWS_MAX = 5000;
@@ -57,7 +58,7 @@ export class PastePage {
       return { keys, layout: all, fields, headers, example: headers.slice(0, 4).join(', ') };
     },
   });
-  private readonly table = computed(() => cellsOf(this.text()));
+  private readonly table = computed(() => tableIn(this.text(), this.model.hasValue() ? this.model.value().fields : []));
   protected readonly headers = computed(() => this.table()[0] ?? []);
   protected readonly isTooLong = computed(() => this.table().length > ROWS_MAX + 1);
   /** What each column is: found by its name, or chosen. */
@@ -113,7 +114,7 @@ export class PastePage {
   }
 
   protected async read(files: FileList | null): Promise<void> {
-    if (files?.length) this.text.set(await files[0].text());
+    if (files?.length) await this.attempt.run(async () => this.text.set(await textOfFile(files[0])));
   }
 
   protected async add(): Promise<void> {

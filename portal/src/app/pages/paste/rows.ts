@@ -2,6 +2,7 @@ import { Operation } from '../../api/change-sets';
 import { Violation } from '../../api/problem';
 import { Draft, draftOf, fault, isHidden, isMany, objectOf, settled } from '../../form/draft';
 import { operations } from '../../form/operations';
+import { damageOf, withoutZeros } from '../../model/damage';
 import { Field, Layout, putAt } from '../../model/fields';
 import { titleOf } from '../../model/names';
 import { contains, formatPath, parsePath, Path } from '../../model/path';
@@ -42,9 +43,12 @@ export function identity(keys: string[], entry: Record<string, unknown>): string
 /** @param columns what each column is; those without a field are left out */
 export function rowsOf(table: string[][], columns: (Field | undefined)[], list: List): Row[] {
   const seen = new Set<string>();
+  const shortened = new Map([...list.entries.keys()].map(id => [JSON.stringify((JSON.parse(id) as string[]).map(withoutZeros)), id]));
   return table.map((cells, index) => {
     const row = rowOf(cells, columns, list, index + 1);
     const id = formatPath(row.path);
+    const meant = row.isNew && shortened.get(identity(list.keys, row.path.at(-1)!.keys));
+    if (meant) row.faults.push(`A spreadsheet has dropped the zeros at the start of ${(JSON.parse(meant) as string[]).join(', ')}. Use the XLSX export.`);
     if (seen.has(id)) row.faults.push('An earlier row is about the same entry.');
     seen.add(id);
     return row;
@@ -101,7 +105,7 @@ function cellOf(text: string, field: Field | undefined, layout: Layout, before: 
   return {
     text: now,
     before: !isNew && old !== now ? old : undefined,
-    fault: isClash ? 'This cannot be set together with the others.' : fault(field, layout, after),
+    fault: isClash ? 'This cannot be set together with the others.' : (damageOf(now, old) ?? fault(field, layout, after)),
   };
 }
 

@@ -10,7 +10,7 @@ const WORDS: Record<Action, string> = {
   write: 'Change it',
   subscribe: 'Follow it with gNMI',
   rollback: 'Undo changes',
-  admin: 'Take backups, manage people',
+  admin: 'Have it in a backup, which needs this on every target',
   audit: 'See who did what',
 };
 const ACCESS: Record<string, { tone: Tone; text: string }> = {
@@ -71,7 +71,7 @@ export class ExplainCard {
   protected readonly rights = computed(() =>
     (this.answer.hasValue() ? this.answer.value() : []).map(({ action, access, reasons }) => ({
       action,
-      text: WORDS[action],
+      text: action === 'admin' && this.target() === SYSTEM ? 'Manage people' : WORDS[action],
       access: ACCESS[access],
       why: reasons.filter(reason => reason.access !== 'none').map(({ role, through }) => `role ${role}, through ${through}`).join('; '),
     })),

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
 import org.opendaylight.yangtools.yang.model.api.type.BinaryTypeDefinition;
@@ -32,6 +33,10 @@ import org.opendaylight.yangtools.yang.model.api.type.UnionTypeDefinition;
 
 /** Says a YANG type as a JSON schema, in the JSON form of RFC 7951. What JSON Schema cannot say is in an {@code x-yang-} member. */
 final class TypeSchemas {
+    /** The namespaces of the common types of the IETF and of OpenConfig, for which clients know examples. */
+    private static final Pattern STANDARD_TYPES =
+            Pattern.compile(".*(ietf-(inet|yang)-types|openconfig.net/yang/types/(inet|yang))");
+
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final String SIGNED = "^-?(?:0|[1-9][0-9]*)$";
     private static final String UNSIGNED = "^(?:0|[1-9][0-9]*)$";
@@ -79,6 +84,21 @@ final class TypeSchemas {
         length(string, schema);
         List<String> patterns = new ArrayList<>();
         patterns(string).values().forEach(pattern -> pattern(pattern, schema, patterns));
+        String rule = patterns(string).values().stream()
+                .flatMap(pattern -> pattern.getErrorMessage().stream())
+                .map(message -> message.replaceAll("\\s+", " "))
+                .collect(Collectors.joining(" "));
+        for (StringTypeDefinition type = string; type != null && !patterns.isEmpty(); type = type.getBaseType()) {
+            if (STANDARD_TYPES
+                    .matcher(type.getQName().getNamespace().toString())
+                    .matches()) {
+                schema.put("x-yang-typedef", type.getQName().getLocalName());
+                break;
+            }
+        }
+        if (!rule.isEmpty()) {
+            schema.put("x-yang-pattern-message", rule);
+        }
         if (patterns.size() == 1 && patterns.getFirst().startsWith("(?:")) {
             schema.put("pattern", "^" + patterns.getFirst());
         } else if (!patterns.isEmpty()) {

@@ -30,6 +30,7 @@ class LibraryTest {
             strings = {
                 "device-onboarding",
                 "new-site",
+                "register-cluster",
                 "rolling-change",
                 "rollout",
                 "accept-version",

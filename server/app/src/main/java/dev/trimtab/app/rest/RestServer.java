@@ -11,6 +11,7 @@ import dev.trimtab.app.identity.People;
 import dev.trimtab.app.rest.data.AetherPatchResource;
 import dev.trimtab.app.rest.data.Conditions;
 import dev.trimtab.app.rest.data.FindResource;
+import dev.trimtab.app.rest.data.FormResource;
 import dev.trimtab.app.rest.data.ListPages;
 import dev.trimtab.app.rest.data.ModelReads;
 import dev.trimtab.app.rest.data.ModelWrites;
@@ -291,7 +292,11 @@ public final class RestServer implements AutoCloseable {
         routes.get("/api/v1/targets/{target}/diff", session.known(past::difference));
         routes.get("/api/v1/targets/{target}/blame", session.known(past::blame));
         var picks = new PickResource(configurations, services.picks());
-        routes.get("/api/v1/targets/{target}/pick-list", session.known(picks::get));
+        var forms = new FormResource(services, picks);
+        routes.add(
+                "/api/v1/targets/{target}/pick-list",
+                Map.of(GET, session.known(picks::get), POST, session.known(forms::pickList)));
+        routes.post("/api/v1/targets/{target}/conditions", session.known(forms::conditions));
         var models = new ModelResource(services.models(), state, new Hints(services.reads()));
         var entries = new ModelEntryResource(services.models(), changes, settings);
         routes.get("/api/v1/models", session.known(models::list));

@@ -693,7 +693,7 @@ paths:
       operationId: getPickList
       tags: [data]
       summary: List values that a leaf may get
-      parameters:
+      parameters: &pick-parameters
         - {$ref: '#/components/parameters/required-path'}
         - {$ref: '#/components/parameters/change-set'}
         - name: prefix
@@ -706,10 +706,49 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         <<: *read-one
-        '200':
+        '200': &picked
           description: The values.
           content:
             application/json: {schema: {$ref: '#/components/schemas/PickList'}}
+    post:
+      operationId: getPickListAfter
+      tags: [data]
+      summary: List values that a leaf may get after some operations
+      description: For a reference whose predicate reads other fields of a form. Nothing is changed.
+      parameters: *pick-parameters
+      requestBody: &tried-out
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/TriedOperations'}}
+      responses: &tried-out-responses
+        <<: *read-one
+        '200': *picked
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/targets/{target}/conditions:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: checkConditions
+      tags: [data]
+      summary: List the members of a node that would not apply after some operations
+      description: Their `when` is false, or another case of their choice is taken. Nothing is changed.
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+        - {$ref: '#/components/parameters/change-set'}
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: The topmost ones, each as its path from the node.
+          content:
+            application/json:
+              schema:
+                title: Conditions
+                type: object
+                required: [inapplicable]
+                properties:
+                  inapplicable: {type: array, items: {type: string}}
   /api/v1/targets/{target}/data:
     parameters:
       - {$ref: '#/components/parameters/target'}
@@ -2331,6 +2370,11 @@ components:
         reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
         migrated: {$ref: '#/components/schemas/ApiMigrated'}
+    TriedOperations:
+      type: object
+      required: [operations]
+      properties:
+        operations: {type: array, items: {$ref: '#/components/schemas/Operation'}}
     TransactionRequest:
       type: object
       required: [operations]

@@ -45,6 +45,12 @@ final class RefusalsTest {
             Map.entry("/api/v1/workflow-instances/absent/cancel", "{'reason': 'x'}"),
             Map.entry("/api/v1/workflow-instances/absent/approval", "{'approved': true}"),
             Map.entry("/api/v1/migrations", "{'version': '2.1.0', 'targets': ['acme']}"),
+            Map.entry(
+                    "/api/v1/targets/acme/conditions?path=/",
+                    "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry(
+                    "/api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci",
+                    "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
             Map.entry("/api/v1/users", "{'name': 'x'}"),
             Map.entry("/api/v1/service-accounts", "{'name': 'x'}"),
             Map.entry("/api/v1/service-accounts/absent/tokens", "{'name': 'x'}"),
@@ -105,6 +111,8 @@ final class RefusalsTest {
         "GET,    /api/v1/targets/probe,                            404, 404",
         "GET,    /api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci, 200, 404",
         "GET,    /api/v1/targets/acme/pick-list?path=/template[template-id=gold]/default-behavior, 404, 404",
+        "POST,   /api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci, 403, 404",
+        "POST,   /api/v1/targets/acme/conditions?path=/,           403, 404",
         "GET,    /api/v1/targets/acme/url?path=/site,              200, 404",
         "GET,    /api/v1/targets/acme/accounting,                  200, 404",
         "GET,    /api/v1/targets/acme/drift,                       200, 404",

@@ -35,6 +35,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The change sets of all principals. What belongs to somebody else does not exist: it is answered with {@code NotFound}, like what has
@@ -285,6 +286,20 @@ public final class ChangeSets {
     /** A target as the change set would leave it, as far as its owner may see it; empty where there is none. */
     public Optional<VisibleTarget> find(Principal owner, String id, TargetId target) {
         return find(owner, review(owner, id).preview(), target);
+    }
+
+    /**
+     * A target as further operations would leave it, valid or not. Nothing is kept.
+     *
+     * @param id of the change set that comes before them; null for none
+     */
+    public Optional<VisibleTarget> tryOut(Principal owner, @Nullable String id, List<Operation> more, TargetId target) {
+        List<Operation> all =
+                new ArrayList<>(id == null ? List.of() : require(owner, id).operations());
+        all.addAll(more);
+        return all.isEmpty()
+                ? reads.find(owner, Action.READ, target)
+                : find(owner, reviews.preview(owner, all), target);
     }
 
     private Optional<VisibleTarget> find(Principal owner, Preview preview, TargetId target) {

@@ -134,6 +134,11 @@ public final class Validator {
                 : new TreeExistence(conditional, new XTree(schema, root).root());
     }
 
+    /** As {@link #existence}, but it judges the conditions of every node, also in a model whose defaults have none. */
+    public Existence conditions(NormalizedNode root) {
+        return new TreeExistence(index.implied().conditional(), new XTree(schema, root).root());
+    }
+
     /**
      * The topmost nodes that exist by default in one of two configurations and do not exist in the other, because of a {@code when}
      * or of the case that is selected in a choice. Costs what the change can have touched.

@@ -28,12 +28,22 @@ public final class PickResource {
     }
 
     public void get(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Configurations.OF_ALL, "path", "prefix", "limit");
+        Query query = query(ctx);
         TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        answer(
+                ctx,
+                query,
+                principal,
+                configurations.find(query, principal, target).orElseThrow(() -> Targets.notFound(target)));
+    }
+
+    static Query query(Context ctx) {
+        return Query.of(ctx, Configurations.OF_ALL, "path", "prefix", "limit");
+    }
+
+    void answer(Context ctx, Query query, Principal principal, VisibleTarget visible) {
         String prefix = query.text("prefix");
         int limit = (int) query.number("limit", 1, PickService.LIMIT_MAX, LIMIT_DEFAULT);
-        VisibleTarget visible =
-                configurations.find(query, principal, target).orElseThrow(() -> Targets.notFound(target));
         PickList list = picks.pick(
                 visible,
                 () -> configurations.all(query, principal),

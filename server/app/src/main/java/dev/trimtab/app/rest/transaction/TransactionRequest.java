@@ -1,6 +1,7 @@
 package dev.trimtab.app.rest.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.node.ModelRequest;
 import dev.trimtab.core.command.Operation;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param mistakes what is wrong with the others, by their numbers
  * @param expected revisions that targets must be at
  */
-record TransactionRequest(
+public record TransactionRequest(
         NavigableMap<Integer, Operation> operations,
         NavigableMap<Integer, List<String>> mistakes,
         Map<TargetId, Revision> expected,
@@ -68,6 +69,18 @@ record TransactionRequest(
             }
         }
         return new TransactionRequest(operations, mistakes, revisions(body.path("revisions")), comment(body));
+    }
+
+    /** The operations of a body that is only tried out; there may be none. One that cannot be read is refused. */
+    public static List<Operation> operations(byte[] text, IntConsumer checkCount) {
+        if (Json.read(text).get("operations") instanceof ArrayNode none && none.isEmpty()) {
+            return List.of();
+        }
+        TransactionRequest request = of(text, false, checkCount);
+        if (!request.mistakes().isEmpty()) {
+            throw Json.malformed("an operation cannot be read; a dry run says what is wrong with it");
+        }
+        return List.copyOf(request.operations().values());
     }
 
     private static List<String> unknown(JsonNode object, Collection<String> known) {

@@ -1,0 +1,39 @@
+import { inject, Injectable } from '@angular/core';
+import type { components } from '@api';
+import { Http } from './http';
+import { BodyOf, url } from './url';
+
+export type Rollout = components['schemas']['Rollout'];
+export type Wave = components['schemas']['RolloutWave'];
+export type Standing = components['schemas']['RolloutCluster']['standing'];
+
+/** New versions on their way over clusters, wave by wave. */
+@Injectable({ providedIn: 'root' })
+export class Rollouts {
+  private readonly http = inject(Http);
+
+  /** The newest of a target, without their waves. */
+  async list(target: string, signal?: AbortSignal): Promise<Rollout[]> {
+    return (await this.http.get(url('/api/v1/rollouts'), { target }, signal)).rollouts;
+  }
+
+  get(id: string, signal?: AbortSignal): Promise<Rollout> {
+    return this.http.get(url('/api/v1/rollouts/{id}', { id }), undefined, signal);
+  }
+
+  start(wanted: BodyOf<'/api/v1/rollouts', 'post'>): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts'), wanted);
+  }
+
+  pause(id: string, reason: string): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/{id}/pause', { id }), reason ? { reason } : undefined);
+  }
+
+  resume(id: string): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/{id}/resume', { id }));
+  }
+
+  abort(id: string, reason: string, goBack: boolean): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/{id}/abort', { id }), { reason, goBack });
+  }
+}
