@@ -131,7 +131,7 @@ describe('the model', () => {
 
   it('leads from the menu through a mere container to its list', () => {
     const root: Schema = { 'x-yang-kind': 'container', properties: { slices: { 'x-yang-kind': 'container', properties: { slice } }, slice } };
-    assert.deepEqual(mainLists(root).top.map(list => [list.name, formatPath(list.path)]), [['Slices', '/slices/slice'], ['Slices', '/slice']]);
+    assert.deepEqual(mainLists(root).top.map(list => [list.name, formatPath(list.path)]), [['Slices (slices)', '/slices/slice'], ['Slices (slice)', '/slice']]);
   });
 
   it('is made by hints where there are some: lists in the entries of another one have a place of their own', () => {

@@ -4,17 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.kubernetes.SimulatedClusters;
 import dev.trimtab.fixtures.server.ServerProcess;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -99,7 +91,7 @@ final class LifecycleBench {
         try (var clusters = new SimulatedClusters(count);
                 ServerProcess server = Processes.server(
                         folder.resolve("lifecycle-" + name), Map.of("reported-leaves-max", "1000000"));
-                var rest = new Rest(server)) {
+                var rest = new AdminClient(server)) {
             ObjectNode target =
                     JSON.createObjectNode().put("model", "lifecycle").put("version", "1.0.0");
             target.putObject("connection").put("adapter", "lifecycle");
@@ -110,7 +102,7 @@ final class LifecycleBench {
                     "PUT",
                     "/api/v1/targets/edge/data?path=/",
                     clusters.configuration(bundles).toString());
-            clusters.names().forEach(cluster -> rest.awaitReady(cluster, bundles.getLast(), "1.0.0"));
+            clusters.names().forEach(cluster -> awaitReady(rest, cluster, bundles.getLast(), "1.0.0"));
             await(() -> rest.send("GET", TARGET + "/state/sync", "").contains("in-sync"));
             long[] nanos = new long[changes];
             for (int i = 0; i < 2 * changes; i++) {
@@ -132,7 +124,7 @@ final class LifecycleBench {
     }
 
     /** The rollout is aborted afterwards, so that the next one has as much to do. */
-    private static long startWave(Rest rest, String bundle) {
+    private static long startWave(AdminClient rest, String bundle) {
         ObjectNode request = JSON.createObjectNode()
                 .put("target", "edge")
                 .put("deployment", bundle)
@@ -147,10 +139,10 @@ final class LifecycleBench {
         return nanos;
     }
 
-    private static long change(Rest rest, String cluster, String bundle, String version) {
+    private static long change(AdminClient rest, String cluster, String bundle, String version) {
         long start = System.nanoTime();
         rest.send("PUT", EDGE + "/cluster/" + cluster + "/deployment/" + bundle, "{\"version\":\"" + version + "\"}");
-        rest.awaitReady(cluster, bundle, version);
+        awaitReady(rest, cluster, bundle, version);
         return System.nanoTime() - start;
     }
 
@@ -164,46 +156,10 @@ final class LifecycleBench {
         }
     }
 
-    /** The administrator's client. */
-    private static final class Rest implements AutoCloseable {
-        private final HttpClient client = HttpClient.newHttpClient();
-        private final int port;
-        private String authorization;
-
-        Rest(ServerProcess server) {
-            port = server.restPort();
-            authorization = "Basic "
-                    + Base64.getEncoder()
-                            .encodeToString(("admin:" + server.password()).getBytes(StandardCharsets.UTF_8));
-            authorization = "Bearer "
-                    + send("POST", "/api/v1/login", "").replaceFirst("(?s).*\"token\" *: *\"([^\"]+)\".*", "$1");
-        }
-
-        void awaitReady(String cluster, String bundle, String version) {
-            await(() -> {
-                String state = send("GET", EDGE + "/cluster/" + cluster + "/state/deployment/" + bundle, "");
-                return state.contains("\"health\":\"ready\"")
-                        && state.contains("\"running-version\":\"" + version + "\"");
-            });
-        }
-
-        /** Only a read may fail: state is not there at once. */
-        String send(String method, String path, String body) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                    .header("Authorization", authorization)
-                    .method(method, BodyPublishers.ofString(body))
-                    .build();
-            HttpResponse<String> response =
-                    client.sendAsync(request, BodyHandlers.ofString()).join();
-            if (response.statusCode() >= 300 && !(method.equals("GET") && response.statusCode() == 404)) {
-                throw new IllegalStateException(path + " answered " + response.statusCode() + ": " + response.body());
-            }
-            return response.body();
-        }
-
-        @Override
-        public void close() {
-            client.close();
-        }
+    private static void awaitReady(AdminClient rest, String cluster, String bundle, String version) {
+        await(() -> {
+            String state = rest.send("GET", EDGE + "/cluster/" + cluster + "/state/deployment/" + bundle, "");
+            return state.contains("\"health\":\"ready\"") && state.contains("\"running-version\":\"" + version + "\"");
+        });
     }
 }
