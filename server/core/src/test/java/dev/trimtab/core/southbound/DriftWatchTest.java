@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -136,6 +137,27 @@ class DriftWatchTest {
         assertThat(compare()).hasSize(1);
         assertThat(supervisor.health()).isEqualTo(Health.UP);
         assertThat(supervisor.status()).anyMatch(one -> one.name().equals("drift-check") && one.failures() > 0);
+    }
+
+    @Test
+    void aComparisonThatBeganBeforeARequestDoesNotAnswerIt() throws Exception {
+        addTheDevice("report");
+        compare();
+        FakeBackend device = backends.getLast();
+        var request = new FutureTask<>(() -> southbound.drift(LEAF));
+        var client = new Thread(request);
+        Runnable letClientRun =
+                () -> await().until(() -> request.isDone() || client.getState() == Thread.State.TIMED_WAITING);
+        device.duringNextRead.set(() -> {
+            device.configure("/ports/port[name=p1]/mtu", "9000");
+            client.start();
+            letClientRun.run();
+            device.duringNextRead.set(letClientRun);
+        });
+
+        southbound.compare(LEAF);
+
+        assertThat(request.get().orElseThrow().edits()).hasSize(1);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import java.util.concurrent.atomic.AtomicReference;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,6 +62,8 @@ final class FakeBackend implements Backend {
     private boolean closed;
     /** Whether a read ends with an error that no caller expects. */
     volatile boolean overflows;
+    /** Runs once, when the next read has its data and has not answered yet. */
+    final AtomicReference<Runnable> duringNextRead = new AtomicReference<>(() -> {});
 
     volatile Features features = Features.NONE;
 
@@ -340,7 +343,9 @@ final class FakeBackend implements Backend {
                 .map(found -> new Reading(
                         node.path(),
                         new Value.Json(JsonWriter.text(node.schema(), found).getBytes(StandardCharsets.UTF_8), true)));
-        return Stream.concat(present, ofVendor.stream()).toList();
+        List<Reading> readings = Stream.concat(present, ofVendor.stream()).toList();
+        duringNextRead.getAndSet(() -> {}).run();
+        return readings;
     }
 
     @Override

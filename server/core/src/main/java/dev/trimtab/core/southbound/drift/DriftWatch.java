@@ -53,6 +53,8 @@ public final class DriftWatch implements Controller {
     private volatile boolean known;
     /** Comparisons that have ended. */
     private long looks;
+    /** Comparisons that have begun. */
+    private long begun;
     /** When a backend that differs was given everything the last time. */
     private Instant corrected = Instant.MIN;
 
@@ -81,13 +83,13 @@ public final class DriftWatch implements Controller {
 
     /** Compares now, for somebody who asks. Empty while the backend is being changed or not reachable, and if it does not tell. */
     public synchronized Optional<Drift> ask() throws InterruptedException {
-        long before = looks;
+        long before = begun; // one that is running may have read the backend already
         look();
         long end = System.nanoTime() + PATIENCE.toNanos();
-        for (long left = PATIENCE.toMillis(); left > 0 && looks == before && !ended; left = millisUntil(end)) {
+        for (long left = PATIENCE.toMillis(); left > 0 && looks <= before && !ended; left = millisUntil(end)) {
             wait(left);
         }
-        return known && looks != before ? Optional.ofNullable(found) : Optional.empty();
+        return known && looks > before ? Optional.ofNullable(found) : Optional.empty();
     }
 
     private static long millisUntil(long end) {
@@ -198,6 +200,7 @@ public final class DriftWatch implements Controller {
             wait(pause.toMillis());
         }
         due = false;
+        begun = looks + 1;
         return !ended;
     }
 
