@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.southbound.backend.Backend;
@@ -55,6 +56,9 @@ class RemovedTargetTest {
                             }
                             case "modules" -> {
                                 return List.of();
+                            }
+                            case "inspection" -> {
+                                return Optional.empty();
                             }
                             case "set" -> sent.add(arguments[0]);
                             default -> {}
