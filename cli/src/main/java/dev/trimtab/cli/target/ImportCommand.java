@@ -140,7 +140,8 @@ public final class ImportCommand implements Callable<Integer> {
     private static List<String> left(JsonNode found) {
         List<String> lines = new ArrayList<>();
         for (JsonNode one : found.path("foreign")) {
-            lines.add("left on the device: " + Plain.of(one.path("path")) + ": " + Plain.of(one.path("message")) + " (" + Plain.of(one.path("rule")) + ")");
+            lines.add("left on the device: " + Plain.of(one.path("path")) + ": " + Plain.of(one.path("message")) + " ("
+                    + Plain.of(one.path("rule")) + ")");
         }
         return lines;
     }
