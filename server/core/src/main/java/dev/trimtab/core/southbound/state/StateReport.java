@@ -1,5 +1,7 @@
 package dev.trimtab.core.southbound.state;
 
+import java.util.Set;
+import java.util.HashSet;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.engine.tree.Edit;
@@ -193,13 +195,15 @@ public final class StateReport {
     /** How the systems behind the backend are; none for a backend that is the system itself. */
     synchronized void systems(List<SystemHealth> now) {
         List<Edit> edits = new ArrayList<>();
+        Set<SystemHealth> before = new HashSet<>(systems);
+        Set<SystemHealth> after = new HashSet<>(now);
         for (SystemHealth system : systems) {
-            if (!now.contains(system)) {
+            if (!after.contains(system)) {
                 edits.add(new Edit.Delete(entry(system), "{}"));
             }
         }
         for (SystemHealth system : now) {
-            if (!systems.contains(system)) {
+            if (!before.contains(system)) {
                 Map<String, String> leaves = new TreeMap<>(system.leaves());
                 leaves.put("name", system.name());
                 leaves.put("status", system.status().text());
