@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -30,6 +30,9 @@ WITH_KUBERNETES='etcd=3.4.16 kubernetes-helm=4.2.0 crane=0.21.6 flux=2.8.8'
 NETBOX=4.7.3
 OPENTOFU=1.11.5    # judges the Config Repo, with Debian's Ansible, Netplan, BIND and dnsmasq
 BUBBLEWRAP=0.11.1
+LABEL_PROXY=0.16.0
+RUFF=0.14.5        # with it, the type checker:
+MYPY=1.18.2
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -201,6 +204,34 @@ install_config-repo() {
     runs config-repo "$tools/bin/tofu" version
 }
 
+# Debian's Prometheus, promtool, Alertmanager and nginx. The packages are only unpacked, so that no service is started.
+install_prometheus() {
+    need prometheus apt-get || return 1
+    local package program packages=(prometheus prometheus-alertmanager nginx)
+    (cd "$work" && { logged apt-get download "${packages[@]}" || { logged apt-get update && logged apt-get download "${packages[@]}"; }; }) ||
+        { cannot prometheus "apt-get did not get it, see $log"; return 1; }
+    for package in "${packages[@]}"; do
+        dpkg-deb -x "$work/${package}_"*.deb "$tools/prometheus" || return 1
+    done
+    for program in bin/prometheus bin/promtool bin/prometheus-alertmanager sbin/nginx; do
+        ln -sfn "../prometheus/usr/$program" "$tools/bin/${program#*/}"
+    done
+    runs prometheus "$tools/bin/prometheus" --version
+}
+
+build_prom-label-proxy() {
+    GOFLAGS=-buildvcs=false GOBIN=$work CGO_ENABLED=0 \
+        logged go install -trimpath -ldflags '-s -w' "github.com/prometheus-community/prom-label-proxy@v$LABEL_PROXY"
+}
+install_prom-label-proxy() { cached prom-label-proxy $LABEL_PROXY build_prom-label-proxy; }
+
+install_ruff() {
+    pip_install ruff "ruff==$RUFF" "mypy==$MYPY" || return 1
+    ln -sfn ../venv/bin/ruff "$tools/bin/ruff"
+    ln -sfn ../venv/bin/mypy "$tools/bin/mypy"
+    runs ruff "$tools/bin/ruff" --version
+}
+
 # Installs the Debian package $1 if there is no program of that name and this user can.
 add_package() {
     if ! command -v "$1" > /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
@@ -279,7 +310,9 @@ version_of() {
         lemming) echo $LEMMING ;;
         netbox) echo $NETBOX ;;
         shellcheck) echo $SHELLCHECK ;;
-        yanglint | chromium) echo distribution ;;
+        prom-label-proxy) echo $LABEL_PROXY ;;
+        ruff) echo $RUFF ;;
+        yanglint | chromium | prometheus) echo distribution ;;
     esac
 }
 
@@ -300,11 +333,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes"; exit 2 ;;
+        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox gnmic lemming)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"
@@ -325,7 +358,7 @@ built=()
 loaded=()
 for name in "${names[@]}"; do
     case $name in
-        gnmic | lemming) built+=("$name") ;;
+        gnmic | lemming | prom-label-proxy) built+=("$name") ;;
         *) loaded+=("$name") ;;
     esac
 done

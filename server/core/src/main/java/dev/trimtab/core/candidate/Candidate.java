@@ -4,6 +4,7 @@ import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.model.TargetId;
@@ -125,9 +126,9 @@ public record Candidate(
         return new Candidate(id, pending, parts, others, needsSameSystem, models);
     }
 
-    public Proposal proposal(byte[] payload) {
+    public Proposal proposal(byte[] payload, List<RecordChange> records) {
         Map<TargetId, Base> bases = new HashMap<>();
         parts.forEach((target, part) -> bases.put(target, part.base()));
-        return new Proposal(id, bases, reads, payload, pending.command().records());
+        return new Proposal(id, bases, reads, payload, records);
     }
 }

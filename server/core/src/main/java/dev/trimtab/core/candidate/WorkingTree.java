@@ -78,6 +78,11 @@ public final class WorkingTree {
             return base;
         }
 
+        /** The whole configuration; null while it is empty. */
+        public @Nullable NormalizedNode root() {
+            return root;
+        }
+
         public WorkingTree tree() {
             return WorkingTree.this;
         }

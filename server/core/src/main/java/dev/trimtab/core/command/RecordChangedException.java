@@ -7,7 +7,15 @@ import dev.trimtab.engine.failure.FailureException;
 public final class RecordChangedException extends FailureException {
     private static final long serialVersionUID = 1;
 
+    private final String key;
+
     public RecordChangedException(String key) {
         super(new Failure.FailedPrecondition("'" + key + "' has changed meanwhile; look at it and try again"));
+        this.key = key;
+    }
+
+    /** Whether the record is one that the command itself changes. */
+    public boolean isOf(Command command) {
+        return command.records().stream().anyMatch(record -> record.key().equals(key));
     }
 }

@@ -6,13 +6,21 @@ import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.candidate.WorkingTrees;
+import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The threads that build candidates; they are no virtual ones, which would let nobody else run while a large change is built. */
 final class Builders {
@@ -22,10 +30,16 @@ final class Builders {
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("trimtab-builder-", 1).factory());
 
+    private final List<WriteCheck> checks = new CopyOnWriteArrayList<>();
+
     Builders(Catalogs catalogs, WorkingTrees trees, InstantSource clock) {
         this.catalogs = catalogs;
         this.trees = trees;
         this.clock = clock;
+    }
+
+    List<WriteCheck> checks() {
+        return checks;
     }
 
     ExecutorService threads() {
@@ -38,12 +52,17 @@ final class Builders {
             if (pending.isGivenUp()) {
                 return Optional.empty();
             }
+            NormalizedNode system = trees.require(TargetId.SYSTEM).ground().root();
             Candidate candidate =
                     new CandidateBuilder(catalogs, trees, pending).build().withoutIdle();
+            Instant now = clock.instant();
+            var write = new WriteCheck.Write(pending.command(), candidate.parts(), system, now);
+            List<RecordChange> records = new ArrayList<>(pending.command().records());
+            checks.forEach(check -> records.addAll(check.check(write)));
             if (!pending.command().dryRun() && candidate.changesAnything()) {
-                return Optional.of(Built.of(candidate, clock.instant()));
+                return Optional.of(Built.of(candidate, records, now));
             }
-            return reply(Reply.of(pending, new CommitResult(0, clock.instant(), candidate.changes())));
+            return reply(Reply.of(pending, new CommitResult(0, now, candidate.changes())));
         } catch (UnansweredException e) {
             pending.result().completeExceptionally(e);
             return Optional.empty();

@@ -14,6 +14,7 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -21,18 +22,20 @@ import java.util.concurrent.CompletionException;
  *
  * @param transaction what it becomes, still without an index
  * @param payload the transaction as the log has it
+ * @param records those of the command and of the write checks
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
-record Built(Candidate candidate, Transaction transaction, byte[] payload) implements Finished {
+record Built(Candidate candidate, Transaction transaction, byte[] payload, List<RecordChange> records)
+        implements Finished {
     /** What fits beside others into one entry of the log. */
     static final int SMALL_BYTES_MAX = 96 << 10;
 
-    static Built of(Candidate candidate, Instant now) {
+    static Built of(Candidate candidate, List<RecordChange> records, Instant now) {
         PendingCommand pending = candidate.pending();
         Command command = pending.command();
         var transaction = new Transaction(
                 0, now, command.principal().subject(), command.comment(), pending.key(), candidate.changes());
-        return new Built(candidate, transaction, TransactionCodec.encode(transaction));
+        return new Built(candidate, transaction, TransactionCodec.encode(transaction), records);
     }
 
     @Override
@@ -48,7 +51,7 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload) imple
     /** About what it takes in the log, with its records. */
     long bytes() {
         long bytes = payload.length;
-        for (RecordChange change : pending().command().records()) {
+        for (RecordChange change : records) {
             bytes += change.value().map(value -> value.length).orElse(0);
         }
         return bytes;
@@ -80,11 +83,11 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload) imple
     }
 
     Proposal proposal() {
-        return candidate.proposal(payload);
+        return candidate.proposal(payload, records);
     }
 
     /** The same, where other targets than its own have come, gone or changed since. */
     Built withSystem(Base present) {
-        return new Built(candidate.withSystem(present), transaction, payload);
+        return new Built(candidate.withSystem(present), transaction, payload, records);
     }
 }

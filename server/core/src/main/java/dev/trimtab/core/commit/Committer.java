@@ -6,6 +6,7 @@ import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Previews;
 import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.candidate.WorkingTrees;
+import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.store.ConfigStore;
@@ -101,6 +102,11 @@ public final class Committer {
      */
     public void begin(long term) {
         trees.numberProposals(term);
+    }
+
+    /** What every command has to pass; for any thread, which may add to it. */
+    public List<WriteCheck> checks() {
+        return builders.checks();
     }
 
     /** Previews of commands on these trees; for any thread. */

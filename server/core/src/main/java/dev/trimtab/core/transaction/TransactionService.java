@@ -13,6 +13,7 @@ import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Step;
 import dev.trimtab.core.candidate.UnansweredException;
+import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.Command;
@@ -21,6 +22,7 @@ import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.QuotedKeys;
+import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.commit.CommitThread;
 import dev.trimtab.core.commit.Committer;
@@ -139,6 +141,11 @@ public final class TransactionService implements AutoCloseable {
         start();
     }
 
+    /** Adds a check that every later command has to pass. */
+    public void addCheck(WriteCheck check) {
+        committer.checks().add(check);
+    }
+
     /** Brings the trees up to the log's end and begins to take commands; called once. */
     public void start() {
         committer.begin(store.acquire("proposals", "transaction service"));
@@ -176,8 +183,12 @@ public final class TransactionService implements AutoCloseable {
             QuotedKeys.warn(command);
             return result;
         } catch (FailureException e) {
-            audit.failed(command, action, e.failure(), isHidden(command));
-            throw failures.of(command.principal(), e);
+            FailureException refusal = e;
+            for (WriteCheck check : committer.checks()) {
+                refusal = check.refused(command, refusal);
+            }
+            audit.failed(command, action, refusal.failure(), isHidden(command));
+            throw failures.of(command.principal(), refusal);
         }
     }
 
@@ -217,6 +228,10 @@ public final class TransactionService implements AutoCloseable {
                     throw PendingCommand.GIVEN_UP.asException();
                 }
                 answers = answers.with(e.questions());
+            } catch (RecordChangedException e) {
+                if (e.isOf(command)) { // otherwise it is a write check's, which looks again
+                    throw e;
+                }
             } catch (OvertakenException _) {
                 // Built again on the present trees, where a revision that the client expects is checked again.
             }
