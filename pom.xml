@@ -39,7 +39,9 @@
     <module>adapters/kubernetes</module>
     <module>adapters/lifecycle</module>
     <module>adapters/provisioning</module>
+    <module>client</module>
     <module>cli</module>
+    <module>examples/balancer</module>
     <module>test/fixtures</module>
     <module>test/architecture</module>
     <module>test/models</module>
@@ -59,6 +61,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <caffeine.version>3.2.3</caffeine.version>
+    <ecs-logging.version>1.7.0</ecs-logging.version>
     <errorprone.version>2.50.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
     <failsafe.version>3.3.2</failsafe.version>
@@ -82,8 +85,10 @@
     <nullaway.version>0.14.3</nullaway.version>
     <opa-client.version>0.4.4</opa-client.version>
     <opa-wasm.version>1.0.4</opa-wasm.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.35.1</protobuf.version>
     <semver4j.version>6.0.0</semver4j.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -159,6 +164,25 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-bom</artifactId>
+        <version>${prometheus.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>co.elastic.logging</groupId>
+        <artifactId>logback-ecs-encoder</artifactId>
+        <version>${ecs-logging.version}</version>
       </dependency>
       <dependency>
         <groupId>net.thisptr</groupId>
@@ -275,6 +299,16 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-documents</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-example-balancer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,15 +1,15 @@
 package dev.trimtab.cli;
 
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.NoAnswerException;
-import dev.trimtab.cli.client.RefusedException;
-import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.complete.Candidate;
 import dev.trimtab.cli.complete.Completion;
 import dev.trimtab.cli.complete.TypedLine;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.NoAnswerException;
+import dev.trimtab.client.RefusedException;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,8 +3,8 @@ package dev.trimtab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.cli.account.DeviceLogin;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.TlsFiles;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.TlsFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,6 +1,6 @@
 package dev.trimtab.cli.account;
 
-import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.client.ApiRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 

@@ -1,14 +1,14 @@
 package dev.trimtab.cli.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.trimtab.cli.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.Answer;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
-import dev.trimtab.cli.client.Json;
-import dev.trimtab.cli.client.NoAnswerException;
-import dev.trimtab.cli.client.RefusedException;
 import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.Answer;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.NoAnswerException;
+import dev.trimtab.client.RefusedException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,11 +1,7 @@
 package dev.trimtab.cli.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
-import dev.trimtab.cli.client.Json;
 import dev.trimtab.cli.client.Session;
-import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.common.Files;
@@ -13,6 +9,10 @@ import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.trimtab.cli.client;
 
+import dev.trimtab.client.WrongInputException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,6 +1,7 @@
 package dev.trimtab.cli.client;
 
 import dev.trimtab.cli.client.ConfigPath.Element;
+import dev.trimtab.client.WrongInputException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

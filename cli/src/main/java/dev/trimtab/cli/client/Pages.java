@@ -3,6 +3,9 @@ package dev.trimtab.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
 import java.util.Map;
 
 /** Reads a list that the server gives in pages, the newest first. */

@@ -1,5 +1,7 @@
 package dev.trimtab.cli.client;
 
+import dev.trimtab.client.ApiRequest;
+
 /** Where the REST API has what the person names. */
 public final class ResourceUrls {
     private ResourceUrls() {}

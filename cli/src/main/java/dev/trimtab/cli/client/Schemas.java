@@ -1,6 +1,9 @@
 package dev.trimtab.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.RefusedException;
 
 /** What the model of a target says about its nodes. */
 public final class Schemas {

@@ -1,5 +1,6 @@
 package dev.trimtab.cli.client;
 
+import dev.trimtab.client.TlsFiles;
 import java.net.URI;
 
 /**

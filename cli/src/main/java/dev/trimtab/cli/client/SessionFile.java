@@ -2,6 +2,9 @@ package dev.trimtab.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.TlsFiles;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +84,7 @@ public final class SessionFile {
     }
 
     /** With which a file is made that nobody else can read, not even for a moment. */
-    static FileAttribute<?>[] ownerOnly() {
+    private static FileAttribute<?>[] ownerOnly() {
         boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
         return posix
                 ? new FileAttribute<?>[] {

@@ -2,6 +2,9 @@ package dev.trimtab.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.RefusedException;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package dev.trimtab.cli.common;
 
-import dev.trimtab.cli.client.ApiRequest;
+import dev.trimtab.client.ApiRequest;
 import java.time.Duration;
 import java.util.UUID;
 import picocli.CommandLine.Option;

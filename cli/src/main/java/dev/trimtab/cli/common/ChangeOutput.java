@@ -1,8 +1,8 @@
 package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.Answer;
 import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.client.Answer;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 

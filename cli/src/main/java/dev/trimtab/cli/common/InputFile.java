@@ -1,6 +1,6 @@
 package dev.trimtab.cli.common;
 
-import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;

@@ -2,9 +2,9 @@ package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
-import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -37,7 +37,7 @@ public final class PlannedChange {
      *
      * @param body as {@code POST /api/v1/transactions} takes it
      * @return the exit code
-     * @throws dev.trimtab.cli.client.RefusedException also when another change has come since the difference was shown
+     * @throws dev.trimtab.client.RefusedException also when another change has come since the difference was shown
      */
     public int make(ApiClient api, ObjectNode body) throws IOException {
         ApiRequest request = new ApiRequest("POST", "/api/v1/transactions");

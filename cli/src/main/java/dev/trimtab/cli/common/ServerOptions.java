@@ -1,10 +1,10 @@
 package dev.trimtab.cli.common;
 
-import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.Session;
 import dev.trimtab.cli.client.SessionFile;
-import dev.trimtab.cli.client.TlsFiles;
-import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.TlsFiles;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -44,7 +44,7 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Ansi an
     /**
      * Text of a file that the person named; {@code -} is standard input.
      *
-     * @throws dev.trimtab.cli.client.WrongInputException when it cannot be read as Unicode text
+     * @throws dev.trimtab.client.WrongInputException when it cannot be read as Unicode text
      */
     public String text(Path file) throws IOException {
         return STANDARD_INPUT.equals(file) ? Files.text(name(file), in) : Files.text(file);

@@ -1,9 +1,9 @@
 package dev.trimtab.cli.complete;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +31,8 @@ public final class Completion {
     /**
      * The candidates for the word at the cursor; none where anything may stand.
      *
-     * @throws dev.trimtab.cli.client.RefusedException when the server refuses to say
-     * @throws dev.trimtab.cli.client.NoAnswerException when it does not answer
+     * @throws dev.trimtab.client.RefusedException when the server refuses to say
+     * @throws dev.trimtab.client.NoAnswerException when it does not answer
      */
     public static List<Candidate> of(ApiClient api, CommandLine all, TypedLine line) {
         var completion = new Completion(api, all.getCommandSpec());

@@ -2,11 +2,11 @@ package dev.trimtab.cli.complete;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.RefusedException;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.client.Schemas;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

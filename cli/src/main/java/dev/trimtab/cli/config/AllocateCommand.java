@@ -2,15 +2,15 @@ package dev.trimtab.cli.config;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.Json;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.TargetOption;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

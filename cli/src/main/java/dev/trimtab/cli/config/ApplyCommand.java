@@ -1,10 +1,10 @@
 package dev.trimtab.cli.config;
 
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.trimtab.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Schemas;
 import dev.trimtab.cli.common.ExitCode;
@@ -10,6 +9,7 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.TargetOption;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.SchemaText;
+import dev.trimtab.client.ApiClient;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

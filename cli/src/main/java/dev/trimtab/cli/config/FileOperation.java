@@ -2,12 +2,12 @@ package dev.trimtab.cli.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.Json;
-import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
 import dev.trimtab.cli.value.TypedValues.Nulls;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Node;
 import java.util.List;

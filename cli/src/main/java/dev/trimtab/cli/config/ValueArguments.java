@@ -1,18 +1,18 @@
 package dev.trimtab.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.Json;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.client.Schemas;
-import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
 import dev.trimtab.cli.value.TypedValues.Nulls;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package dev.trimtab.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
 import dev.trimtab.cli.client.Pages;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
@@ -9,6 +8,7 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,6 @@ package dev.trimtab.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.common.ExitCode;
@@ -13,6 +11,8 @@ import dev.trimtab.cli.common.TargetOption;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.trimtab.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Pages;
 import dev.trimtab.cli.common.ChangePrinter;
@@ -13,6 +11,8 @@ import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

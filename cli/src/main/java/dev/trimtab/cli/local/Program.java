@@ -1,6 +1,6 @@
 package dev.trimtab.cli.local;
 
-import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.client.WrongInputException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.trimtab.cli.model;
 
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.client.ApiRequest;
 import picocli.CommandLine.Parameters;
 
 /** Which model. */

@@ -1,14 +1,14 @@
 package dev.trimtab.cli.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ResourceUrls;
-import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.trimtab.cli.model;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.Json;
-import dev.trimtab.cli.client.WrongInputException;
 import dev.trimtab.cli.common.Files;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

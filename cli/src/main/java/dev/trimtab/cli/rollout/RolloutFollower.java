@@ -1,11 +1,11 @@
 package dev.trimtab.cli.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
-import dev.trimtab.cli.client.NoAnswerException;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.NoAnswerException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

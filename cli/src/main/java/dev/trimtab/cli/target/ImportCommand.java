@@ -3,9 +3,6 @@ package dev.trimtab.cli.target;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
-import dev.trimtab.cli.client.RefusedException;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
@@ -13,6 +10,9 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.RefusedException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +95,7 @@ public final class ImportCommand implements Callable<Integer> {
     private ObjectNode settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
-            throw new dev.trimtab.cli.client.WrongInputException(
+            throw new dev.trimtab.client.WrongInputException(
                     "--model is the name and the version, such as openconfig/1.0.0");
         }
         ObjectNode settings = JsonNodeFactory.instance.objectNode();

@@ -1,8 +1,6 @@
 package dev.trimtab.cli.target;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.client.TargetList;
 import dev.trimtab.cli.common.ExitCode;
@@ -11,6 +9,8 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package dev.trimtab.cli.value;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.WrongInputException;
+import dev.trimtab.client.WrongInputException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.trimtab.cli.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ApiClient;
-import dev.trimtab.cli.client.ApiRequest;
 import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,6 +3,8 @@ package dev.trimtab.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.trimtab.client.TlsFiles;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

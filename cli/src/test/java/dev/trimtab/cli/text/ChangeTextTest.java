@@ -2,9 +2,9 @@ package dev.trimtab.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.cli.client.Json;
 import dev.trimtab.cli.text.ChangeText.Kind;
 import dev.trimtab.cli.text.ChangeText.Line;
+import dev.trimtab.client.Json;
 import org.junit.jupiter.api.Test;
 
 class ChangeTextTest {

@@ -2,7 +2,7 @@ package dev.trimtab.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.cli.client.Json;
+import dev.trimtab.client.Json;
 import org.junit.jupiter.api.Test;
 
 class OutlineTest {

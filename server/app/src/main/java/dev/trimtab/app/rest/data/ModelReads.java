@@ -72,7 +72,8 @@ public final class ModelReads {
                     .isPresent()) {
                 throw TagList.failed(request.path() + " has no tag that If-Match names");
             }
-            ctx.header("ETag", tag);
+            ctx.header("ETag", tag)
+                    .header("Trimtab-Revision", Long.toString(visible.revision().value()));
             isKnown = TagList.of(ctx, TagList.IF_NONE_MATCH)
                     .filter(tags -> tags.matches(tag))
                     .isPresent();

@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
@@ -35,6 +35,17 @@ public final class ServerEvents {
         this.silenceMax = silenceMax;
     }
 
+    /** Continues after an earlier {@link #position}: every transaction since then comes first. */
+    public ServerEvents after(String position) {
+        lastId = position;
+        return this;
+    }
+
+    /** How far it has read, including the event that the reader is being given; empty before the first. */
+    public String position() {
+        return lastId;
+    }
+
     /**
      * Reads events until the server refuses it, such as when the token has expired, or the reader has had enough. A connection that breaks
      * is made again, and no transaction is missed by it.
@@ -53,6 +64,11 @@ public final class ServerEvents {
                 goesOn = read(reader);
             } catch (NoAnswerException e) {
                 lost.accept(String.valueOf(e.getMessage()));
+            } catch (RefusedException e) {
+                if (!e.problem().undecided()) {
+                    throw e;
+                }
+                lost.accept(String.valueOf(e.getMessage()));
             }
         }
     }
@@ -64,17 +80,20 @@ public final class ServerEvents {
             var lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));
             String name = "";
             String id = lastId;
+            String data = "";
             for (String line = line(lines); line != null; line = line(lines)) {
                 if (line.startsWith("id: ")) {
                     id = line.substring(4);
                 } else if (line.startsWith("event: ")) {
                     name = line.substring(7);
                 } else if (line.startsWith("data: ")) {
-                    if (!reader.test(name, Json.parse(line.substring(6)))) {
-                        return false;
-                    }
+                    data = line.substring(6);
                 } else if (line.isEmpty()) {
                     lastId = id;
+                    if (!data.isEmpty() && !reader.test(name, Json.parse(data))) {
+                        return false;
+                    }
+                    data = "";
                 }
             }
         } catch (IOException _) {

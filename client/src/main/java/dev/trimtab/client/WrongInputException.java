@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 /** What the person typed or the file they named is wrong; the message says where. Nothing was sent that could change anything. */
 public final class WrongInputException extends RuntimeException {

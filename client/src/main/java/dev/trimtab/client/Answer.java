@@ -1,6 +1,7 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.http.HttpHeaders;
 
 /**
  * What the server answered to a request that it did not refuse.
@@ -8,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param status from 200 to 299
  * @param body a missing node when there was none
  */
-public record Answer(int status, JsonNode body) {
+public record Answer(int status, JsonNode body, HttpHeaders headers) {
     private static final int ACCEPTED = 202;
 
     /** Whether a backend had yet to answer when the wait ended. */

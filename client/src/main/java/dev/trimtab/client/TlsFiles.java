@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -40,8 +40,12 @@ public record TlsFiles(
             Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
     private static final char[] NO_PASSWORD = new char[0];
 
-    /** @throws WrongInputException in one sentence, when a file does not hold what it should */
-    SSLContext context() {
+    /**
+     * A context with these files.
+     *
+     * @throws WrongInputException in one sentence, when a file does not hold what it should
+     */
+    public SSLContext context() {
         try {
             if (equals(NONE)) {
                 return SSLContext.getDefault();

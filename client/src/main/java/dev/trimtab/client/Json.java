@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -19,6 +19,11 @@ public final class Json {
             .build();
 
     private Json() {}
+
+    /** A number, text, truth value, map, list or JSON tree as a tree. */
+    static JsonNode tree(Object value) {
+        return MAPPER.valueToTree(value);
+    }
 
     public static ObjectNode object() {
         return MAPPER.createObjectNode();

@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;

@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -17,18 +17,29 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.zip.ZipFile;
 import javax.net.ssl.SSLException;
 
-/** Sends requests to one server, in the name of whoever the token was issued to. */
+/** Sends requests to one server or the nodes of one cluster, in the name of whoever the token was issued to. Thread-safe. */
 public final class ApiClient implements AutoCloseable {
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    private final URI server;
+    private final List<URI> nodes;
+    private final Duration patience;
+    /** The node that answered last. */
+    private volatile URI server;
+
     private final String token;
     private final HttpClient http;
 
@@ -38,13 +49,29 @@ public final class ApiClient implements AutoCloseable {
      * @throws WrongInputException when the server is reached through TLS and a file for it is wrong
      */
     public ApiClient(URI server, String token, TlsFiles tls) {
-        this.server = server;
+        this(List.of(server), token, tls, Duration.ZERO);
+    }
+
+    /**
+     * A client that goes on at the next node when one does not answer, or cannot decide. It repeats only reads, and changes that have an
+     * idempotency key.
+     *
+     * @param patience how long it goes on trying, after it has tried each node once
+     */
+    public ApiClient(List<URI> nodes, String token, TlsFiles tls, Duration patience) {
+        if (nodes.isEmpty()) {
+            throw new WrongInputException("name at least one server");
+        }
+        this.nodes = List.copyOf(nodes);
+        this.patience = patience;
+        this.server = nodes.getFirst();
+        boolean hasTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
         this.token = token;
         // Redirects are not followed: the token is for this server only.
         http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT_TIMEOUT)
-                .sslContext("https".equals(server.getScheme()) ? tls.context() : TlsFiles.unused())
+                .sslContext(hasTls ? tls.context() : TlsFiles.unused())
                 .build();
     }
 
@@ -55,11 +82,15 @@ public final class ApiClient implements AutoCloseable {
      * @throws NoAnswerException when there is no answer, or one that is not JSON
      */
     public Answer send(ApiRequest request) {
-        HttpResponse<byte[]> response = exchange(request, BodyHandlers.ofByteArray());
+        return atAnyNode(request, node -> send(node, request));
+    }
+
+    private Answer send(URI node, ApiRequest request) {
+        HttpResponse<byte[]> response = exchange(node, request, BodyHandlers.ofByteArray());
         boolean accepted = accepted(response);
         JsonNode body = json(response.body(), accepted);
         if (accepted) {
-            return new Answer(response.statusCode(), body);
+            return new Answer(response.statusCode(), body, response.headers());
         }
         throw new RefusedException(Problem.read(response.statusCode(), body));
     }
@@ -78,7 +109,7 @@ public final class ApiClient implements AutoCloseable {
 
     private void write(InputStream body, Path to) throws IOException {
         var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        try (var out = FileChannel.open(to, options, SessionFile.ownerOnly())) {
+        try (var out = FileChannel.open(to, options, ownerOnly())) {
             body.transferTo(Channels.newOutputStream(out));
             out.force(true);
             new ZipFile(to.toFile()).close(); // finds out whether the end is there
@@ -96,38 +127,76 @@ public final class ApiClient implements AutoCloseable {
      * @throws RefusedException when the server refuses it
      * @throws NoAnswerException when there is no answer
      */
-    InputStream open(ApiRequest request) throws IOException {
-        HttpResponse<InputStream> response = exchange(request, BodyHandlers.ofInputStream());
+    InputStream open(ApiRequest request) {
+        return atAnyNode(request, node -> open(node, request));
+    }
+
+    private InputStream open(URI node, ApiRequest request) {
+        HttpResponse<InputStream> response = exchange(node, request, BodyHandlers.ofInputStream());
         if (accepted(response)) {
             return response.body();
         }
         try (InputStream body = response.body()) {
             throw new RefusedException(Problem.read(response.statusCode(), json(body.readAllBytes(), false)));
+        } catch (IOException e) {
+            throw new NoAnswerException(lost(node, request), e);
         }
+    }
+
+    private <T> T atAnyNode(ApiRequest request, Function<URI, T> call) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        for (int tries = 1; ; tries++) {
+            URI node = server;
+            try {
+                return call.apply(node);
+            } catch (NoAnswerException | RefusedException e) {
+                if (e instanceof RefusedException refused && !refused.problem().undecided()) {
+                    throw e;
+                }
+                server = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+                boolean isRoundOver = tries % nodes.size() == 0;
+                if (!request.isRepeatable()
+                        || Thread.currentThread().isInterrupted()
+                        || (isRoundOver && System.nanoTime() - deadline >= 0)) {
+                    throw e;
+                }
+                if (isRoundOver) {
+                    LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+                }
+            }
+        }
+    }
+
+    private static FileAttribute<?>[] ownerOnly() {
+        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
     }
 
     private static boolean accepted(HttpResponse<?> response) {
         return response.statusCode() >= 200 && response.statusCode() < 300;
     }
 
-    private <T> HttpResponse<T> exchange(ApiRequest request, BodyHandler<T> reader) {
+    private <T> HttpResponse<T> exchange(URI node, ApiRequest request, BodyHandler<T> reader) {
         try {
-            return http.send(httpRequest(request), reader);
+            return http.send(httpRequest(node, request), reader);
         } catch (ConnectException | HttpConnectTimeoutException e) {
-            throw new NoAnswerException("no server answers at " + server + "; nothing was changed", e);
+            throw new NoAnswerException("no server answers at " + node + "; nothing was changed", e);
         } catch (SSLException e) {
             throw new NoAnswerException(
-                    "no secure connection to " + server + ": " + e.getMessage() + "; nothing was changed", e);
+                    "no secure connection to " + node + ": " + e.getMessage() + "; nothing was changed", e);
         } catch (IOException e) {
-            throw new NoAnswerException(lost(request), e);
+            throw new NoAnswerException(lost(node, request), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NoAnswerException("interrupted: " + lost(request), e);
+            throw new NoAnswerException("interrupted: " + lost(node, request), e);
         }
     }
 
-    private String lost(ApiRequest request) {
-        String what = "the server at " + server + " did not answer in time or broke the connection";
+    private static String lost(URI node, ApiRequest request) {
+        String what = "the server at " + node + " did not answer in time or broke the connection";
         String key = request.headers().get("Idempotency-Key");
         return key == null
                 ? what
@@ -135,8 +204,8 @@ public final class ApiClient implements AutoCloseable {
                         + " makes it once";
     }
 
-    private HttpRequest httpRequest(ApiRequest request) {
-        HttpRequest.Builder http = HttpRequest.newBuilder(URI.create(base() + request.uri()))
+    private HttpRequest httpRequest(URI node, ApiRequest request) {
+        HttpRequest.Builder http = HttpRequest.newBuilder(URI.create(base(node) + request.uri()))
                 .timeout(request.timeout())
                 .header("Accept", "application/json, application/problem+json");
         request.headers().forEach(http::setHeader);
@@ -154,8 +223,8 @@ public final class ApiClient implements AutoCloseable {
                 .build();
     }
 
-    private String base() {
-        String text = server.toString();
+    private static String base(URI node) {
+        String text = node.toString();
         return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
     }
 

@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
@@ -62,6 +62,11 @@ public record ApiRequest(
         return longerBy(Duration.ofMinutes(10));
     }
 
+    /** Whether sending it twice does no more than sending it once. */
+    boolean isRepeatable() {
+        return method.equals("GET") || headers.containsKey("Idempotency-Key");
+    }
+
     /** Path and query. */
     String uri() {
         String parameters = query.entrySet().stream()
@@ -71,7 +76,7 @@ public record ApiRequest(
     }
 
     /** Percent-encoded, so that it stands as one segment of a path or one value of a query. */
-    static String encode(String value) {
+    public static String encode(String value) {
         // Segments of dots alone mean folders; every other unreserved character stands for itself (RFC 3986, section
         // 2.3).
         String encoded = URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");

@@ -1,4 +1,4 @@
-package dev.trimtab.cli.client;
+package dev.trimtab.client;
 
 /** The server answered, and the answer is no. */
 public final class RefusedException extends RuntimeException {

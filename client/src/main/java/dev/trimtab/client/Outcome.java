@@ -1,0 +1,84 @@
+package dev.trimtab.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What became of a change. Everything that a loop meets in its normal course is an outcome; a mistake is a {@link RefusedException}.
+ *
+ * @param transaction 0 if nothing was committed
+ * @param document the server's whole answer, with {@code rule} and {@code reason} of a guard rail, {@code change-set} of a proposal,
+ *     and {@code edits} in the {@code targets} of a dry run
+ */
+public record Outcome(Status status, long transaction, JsonNode document) {
+    public enum Status {
+        /** The configuration is like that already. */
+        UNCHANGED,
+        /** Of a dry run: it would be accepted. */
+        VALID,
+        /** Durable. No backend has confirmed it yet, or the target has none. */
+        COMMITTED,
+        /** Every backend has confirmed it. */
+        APPLIED,
+        /** Committed, but a backend was given a later change in its place. */
+        SUPERSEDED,
+        /** Committed, but a backend refused it. */
+        REFUSED,
+        /** The target has changed since it was read. Read again. */
+        CONFLICT,
+        /** A guard rail does not allow it now. */
+        BLOCKED,
+        /** The loop may only propose. The change waits for a reviewer. */
+        PROPOSED
+    }
+
+    static Outcome of(JsonNode answer) {
+        long transaction = answer.path("transaction").asLong();
+        if (transaction == 0) {
+            return new Outcome(answer.path("changed").asBoolean() ? Status.VALID : Status.UNCHANGED, 0, answer);
+        }
+        List<String> statuses = answer.path("targets")
+                .valueStream()
+                .map(target -> target.path("status").asText())
+                .toList();
+        Status status = Status.COMMITTED;
+        if (statuses.contains("refused")) {
+            status = Status.REFUSED;
+        } else if (statuses.contains("superseded")) {
+            status = Status.SUPERSEDED;
+        } else if (statuses.stream().allMatch("applied"::equals)) {
+            status = Status.APPLIED;
+        }
+        return new Outcome(status, transaction, answer);
+    }
+
+    /** Throws the refusal if it is no outcome. */
+    static Outcome of(RefusedException refusal) {
+        JsonNode problem = refusal.problem().document();
+        Status status = switch (problem.path("type").asText().replaceFirst(".*[/:#]", "")) {
+            case "conflict" -> Status.CONFLICT;
+            case "guard-rail" -> Status.BLOCKED;
+            case "proposed" -> Status.PROPOSED;
+            case "refused" -> Status.REFUSED;
+            default -> throw refusal;
+        };
+        return new Outcome(status, problem.path("transaction").asLong(), problem);
+    }
+
+    /** Whether a backend has yet to answer. */
+    boolean isPending() {
+        return status == Status.COMMITTED && document.path("targets").findValue("status") != null;
+    }
+
+    /** The name of the guard rail that blocked it; empty if none did. */
+    public String rule() {
+        return document.path("rule").asText();
+    }
+
+    @Override
+    public String toString() {
+        String detail = document.path("detail").asText(transaction == 0 ? "" : "transaction " + transaction);
+        return status.name().toLowerCase(Locale.ROOT) + (detail.isEmpty() ? "" : ": " + detail);
+    }
+}
