@@ -65,6 +65,7 @@ public final class AuditLog implements Audit, AutoCloseable {
             Thread.ofPlatform().daemon().name("trimtab-audit").factory());
 
     private @Nullable ConfigStore store;
+    private OwnTerms own = OwnTerms.ALL;
 
     /** Null until it is read, and after a write has failed. */
     private @Nullable Coverage coverage;
@@ -107,7 +108,13 @@ public final class AuditLog implements Audit, AutoCloseable {
     }
 
     /** Adds an event for each transaction that has none. Called once, before anything is committed. */
-    public synchronized void follow(ConfigStore transactions) {
+    public void follow(ConfigStore transactions) {
+        follow(transactions, OwnTerms.ALL);
+    }
+
+    /** The same for the transactions that this node has committed. */
+    public synchronized void follow(ConfigStore transactions, OwnTerms terms) {
+        own = terms;
         store = transactions;
         due = transactions.lastIndex();
         try {
@@ -155,9 +162,14 @@ public final class AuditLog implements Audit, AutoCloseable {
     private void recover(List<CommittedTransaction> transactions, Coverage known) throws IOException {
         known.skipTo(transactions.getFirst().index()); // those before it are no longer kept
         for (CommittedTransaction committed : transactions) {
-            if (committed.index() == known.firstMissing() && committed.index() <= due) {
+            if (committed.index() != known.firstMissing() || committed.index() > due) {
+                continue;
+            }
+            if (own.test(committed)) {
                 AuditLine line = files.add(History.time(committed), RecoveredEvent.of(committed), true);
                 known.add(committed.index(), line.number());
+            } else {
+                known.skipTo(committed.index() + 1);
             }
         }
         files.flush();

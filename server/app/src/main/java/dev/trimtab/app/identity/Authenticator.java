@@ -6,6 +6,7 @@ import dev.trimtab.core.audit.AuditEvent.Action;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.Leadership;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.List;
@@ -19,13 +20,16 @@ public final class Authenticator {
     private final List<CredentialVerifier> verifiers;
     private final Predicate<String> isUser;
     private final Audit audit;
+    private final Leadership leadership;
 
     /**
      * @param verifiers one for each kind of credentials, the cheapest first
      * @param isUser whether there is a user of this name. Other names are not recorded: people type passwords there by mistake
      * @param audit is told who was refused, and who signed in
+     * @param leadership confirmed for each request, so that a node that is cut off answers nobody from old data
      */
-    Authenticator(List<CredentialVerifier> verifiers, Predicate<String> isUser, Audit audit) {
+    Authenticator(List<CredentialVerifier> verifiers, Predicate<String> isUser, Audit audit, Leadership leadership) {
+        this.leadership = leadership;
         this.verifiers = List.copyOf(verifiers);
         this.isUser = isUser;
         this.audit = audit;
@@ -33,7 +37,7 @@ public final class Authenticator {
 
     /** The same without a record. */
     public Authenticator(List<CredentialVerifier> verifiers) {
-        this(verifiers, _ -> false, Audit.NONE);
+        this(verifiers, _ -> false, Audit.NONE, new Leadership() {});
     }
 
     /**
@@ -43,6 +47,11 @@ public final class Authenticator {
      *     verifier knows the credentials
      */
     public Identity identify(Credentials credentials, Origin origin) {
+        leadership.confirmLeadership();
+        return verify(credentials, origin);
+    }
+
+    private Identity verify(Credentials credentials, Origin origin) {
         for (CredentialVerifier verifier : verifiers) {
             var identity = verifier.verify(credentials, origin);
             if (identity.isPresent()) {
@@ -63,8 +72,9 @@ public final class Authenticator {
 
     /** Who sent a request, and from where; throws as {@link #identify}. */
     public Principal authenticate(Credentials credentials, Origin origin) {
+        leadership.confirmLeadership();
         try {
-            return identify(credentials, origin).principal().from(origin);
+            return verify(credentials, origin).principal().from(origin);
         } catch (FailureException e) {
             if (!(credentials instanceof Credentials.None)) {
                 refused(
@@ -84,6 +94,7 @@ public final class Authenticator {
      * @param token the proof in the answer of {@code login}
      */
     public <T> T logIn(String name, Origin origin, Supplier<T> login, Function<T, String> token) {
+        leadership.confirmLeadership();
         try {
             T answer = login.get();
             Principal principal = identify(new Credentials.Bearer(token.apply(answer)), origin)

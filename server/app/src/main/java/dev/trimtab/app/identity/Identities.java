@@ -41,7 +41,8 @@ public record Identities(Authenticator authenticator, Sessions sessions, People 
                         Stream.concat(own, others.stream().map(other -> notAnAccount(other, accounts)))
                                 .toList(),
                         name -> accounts.find(name).isPresent(),
-                        audit),
+                        audit,
+                        store),
                 sessions,
                 new People(accounts, passwords, authorizer, clock),
                 tokens.keyedHash());

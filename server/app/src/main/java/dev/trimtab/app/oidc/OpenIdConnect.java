@@ -1,6 +1,7 @@
 package dev.trimtab.app.oidc;
 
 import dev.trimtab.app.identity.CredentialVerifier;
+import dev.trimtab.core.store.RecordStore;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -15,20 +16,29 @@ public record OpenIdConnect(SignIns signIns, List<CredentialVerifier> verifiers)
         verifiers = List.copyOf(verifiers);
     }
 
+    /** The provider, before there is a store for its sessions. */
+    @FunctionalInterface
+    public interface Connected {
+        OpenIdConnect on(RecordStore store);
+    }
+
     /**
      * Asks the provider who it is. If it does not answer, it is asked again when somebody signs in.
      *
      * @throws IllegalStateException in one sentence, if a setting is wrong
      */
-    public static OpenIdConnect open(OidcSettings settings, InstantSource clock) {
+    public static Connected connect(OidcSettings settings, InstantSource clock) {
         try {
             var http = new ProviderHttp(settings.tls());
             var provider = new Provider(settings.issuer(), http, clock);
             provider.introduce();
             var tokens = new ProviderTokens(settings, provider, clock);
             var client = new ProviderClient(settings, provider, http);
-            var sessions = new ProviderSessions(client, tokens, clock);
-            return new OpenIdConnect(new SignIns(client, sessions, clock), List.of(sessions, tokens));
+            return store -> {
+                var sessions = new ProviderSessions(client, tokens, new SessionRecords(store, clock), clock);
+                var signIns = new SignIns(client, sessions, SignInSeal.of(store, clock), clock);
+                return new OpenIdConnect(signIns, List.of(sessions, tokens));
+            };
         } catch (IOException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

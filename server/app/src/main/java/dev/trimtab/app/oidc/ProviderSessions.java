@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.openid.connect.sdk.Nonce;
@@ -16,6 +17,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,23 +34,24 @@ import org.jspecify.annotations.Nullable;
  * Who is signed in through the provider, in the portal or on the command line. They have a random text; the provider's tokens stay here.
  *
  * <p>The ID token says who they are. Whenever it or the access token has expired, the provider is asked for the next ones. So it decides how long a session lasts, and changed groups
- * take effect within minutes. While it cannot be asked, sessions go on for half an hour. They end with this process. Thread-safe.
+ * take effect within minutes. While it cannot be asked, sessions go on for half an hour. Thread-safe.
  */
 final class ProviderSessions implements CredentialVerifier {
     private static final String BEGINNING = "trimtab-session.";
-    private static final int COUNT_MAX = 10_000;
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(30);
     private static final Duration RETRY = Duration.ofSeconds(10);
     private static final Duration UNKNOWN_LIFETIME = Duration.ofMinutes(5);
 
     private final ProviderClient client;
     private final ProviderTokens tokens;
+    private final SessionRecords records;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
     private final Cache<String, Session> sessions =
-            Caffeine.newBuilder().maximumSize(COUNT_MAX).build();
+            Caffeine.newBuilder().maximumSize(SessionRecords.COUNT_MAX).build();
 
-    ProviderSessions(ProviderClient client, ProviderTokens tokens, InstantSource clock) {
+    ProviderSessions(ProviderClient client, ProviderTokens tokens, SessionRecords records, InstantSource clock) {
+        this.records = records;
         this.client = client;
         this.tokens = tokens;
         this.clock = clock;
@@ -68,20 +71,46 @@ final class ProviderSessions implements CredentialVerifier {
         if (nonce.isPresent() && !nonce.get().getValue().equals(claims.getClaim("nonce"))) {
             throw new ProviderClient.RefusedException("its ID token answers another sign-in");
         }
-        var session = new Session(idToken, claims.getSubject());
-        session.take(of);
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
         String text = BEGINNING + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        var session = new Session(text, idToken, claims.getSubject());
+        session.take(of);
+        records.add(text, session.saved());
         sessions.put(text, session);
         return text;
     }
 
     /** Ends a session. Its ID token, if there was one, tells the provider which one to end there. */
     Optional<JWT> end(String text) {
-        Optional<Session> ended = Optional.ofNullable(sessions.getIfPresent(text));
-        sessions.invalidate(text);
+        Optional<Session> ended = Optional.ofNullable(find(text));
+        remove(text);
         return ended.map(session -> session.idToken);
+    }
+
+    private @Nullable Session find(String text) {
+        return sessions.asMap()
+                .computeIfAbsent(
+                        text,
+                        _ -> records.find(text)
+                                .map(saved -> restore(text, saved))
+                                .orElse(null));
+    }
+
+    private void remove(String text) {
+        records.remove(text);
+        sessions.invalidate(text);
+    }
+
+    /** Null if it is of a kind that today's settings do not accept. */
+    private @Nullable Session restore(String text, SessionRecords.Saved saved) {
+        try {
+            var session = new Session(text, JWTParser.parse(saved.idToken()), saved.subject());
+            session.restore(saved);
+            return session;
+        } catch (ParseException | ProviderClient.RefusedException _) {
+            return null;
+        }
     }
 
     @Override
@@ -89,14 +118,14 @@ final class ProviderSessions implements CredentialVerifier {
         if (!(credentials instanceof Credentials.Bearer(String text)) || !text.startsWith(BEGINNING)) {
             return Optional.empty();
         }
-        Session session = sessions.getIfPresent(text);
+        Session session = find(text);
         if (session == null) {
             throw ended();
         }
         try {
             return Optional.of(new Identity(session.principal(), Optional.empty()));
         } catch (ProviderClient.RefusedException _) {
-            sessions.invalidate(text);
+            remove(text);
             throw ended();
         }
     }
@@ -107,17 +136,39 @@ final class ProviderSessions implements CredentialVerifier {
 
     /** One person's tokens. */
     private final class Session {
+        private final String text;
         private final JWT idToken;
         private final String subject;
         private @Nullable RefreshToken refresh;
         private Map<String, Object> ofIdToken = Map.of();
+        private Map<String, Object> merged = Map.of();
         private Principal principal = new Principal("", Set.of(), "oidc");
         private Instant renewal = Instant.MIN;
         private Instant end = Instant.MIN;
 
-        Session(JWT idToken, String subject) {
+        Session(String text, JWT idToken, String subject) {
+            this.text = text;
             this.idToken = idToken;
             this.subject = subject;
+        }
+
+        synchronized SessionRecords.Saved saved() {
+            return new SessionRecords.Saved(
+                    idToken.getParsedString(),
+                    subject,
+                    refresh == null ? "" : refresh.getValue(),
+                    ofIdToken,
+                    merged,
+                    renewal.getEpochSecond());
+        }
+
+        synchronized void restore(SessionRecords.Saved saved) throws ProviderClient.RefusedException {
+            refresh = saved.refreshToken().isEmpty() ? null : new RefreshToken(saved.refreshToken());
+            ofIdToken = saved.idClaims();
+            merged = saved.claims();
+            principal = tokens.principal(merged);
+            renewal = Instant.ofEpochSecond(saved.renewal());
+            end = renewal.plus(OUTAGE_MAX);
         }
 
         synchronized Principal principal() throws ProviderClient.RefusedException {
@@ -140,6 +191,7 @@ final class ProviderSessions implements CredentialVerifier {
                 throw new ProviderClient.RefusedException("it gave no refresh token");
             }
             take(client.tokens(new RefreshTokenGrant(refresh)));
+            records.update(text, saved());
         }
 
         /**
@@ -162,6 +214,7 @@ final class ProviderSessions implements CredentialVerifier {
             access.ifPresent(more -> claims.putAll(more.toJSONObject()));
             id.ifPresent(_ -> claims.putAll(ofIdToken));
             principal = tokens.principal(claims);
+            merged = claims;
             renewal = expiry(next, Stream.concat(id.stream(), access.stream()));
             end = renewal.plus(OUTAGE_MAX);
         }

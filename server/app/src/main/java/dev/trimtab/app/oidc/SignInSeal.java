@@ -11,6 +11,8 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.openid.connect.sdk.Nonce;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.engine.failure.Failure;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -19,23 +21,36 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Lets the browser keep a sign-in that it has begun, encrypted and authenticated (RFC 7516). The server remembers nothing, so that nobody
- * can push out the sign-ins of others by beginning many. The key is of this process. Thread-safe.
+ * can push out the sign-ins of others by beginning many. The key is a record of the store. Thread-safe.
  */
 final class SignInSeal {
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static final EncryptionMethod METHOD = EncryptionMethod.A256CBC_HS512;
 
-    private final byte[] key = new byte[METHOD.cekBitLength() / Byte.SIZE];
+    private static final String KEY = "sign-in-key";
+
+    private final byte[] key;
     private final InstantSource clock;
 
-    SignInSeal(InstantSource clock) {
+    private SignInSeal(byte[] key, InstantSource clock) {
+        this.key = key;
         this.clock = clock;
-        new SecureRandom().nextBytes(key);
+    }
+
+    /** With the key that the store has, or a new one. */
+    static SignInSeal of(RecordStore store, InstantSource clock) {
+        if (store.find(KEY).isEmpty()) {
+            byte[] key = new byte[METHOD.cekBitLength() / Byte.SIZE];
+            new SecureRandom().nextBytes(key);
+            store.change(List.of(RecordChange.create(KEY, key)));
+        }
+        return new SignInSeal(store.find(KEY).orElseThrow().value(), clock);
     }
 
     String close(BegunSignIn begun) {

@@ -88,10 +88,10 @@ public final class SignIns {
         }
     }
 
-    SignIns(ProviderClient client, ProviderSessions sessions, InstantSource clock) {
+    SignIns(ProviderClient client, ProviderSessions sessions, SignInSeal seal, InstantSource clock) {
         this.client = client;
         this.sessions = sessions;
-        this.seal = new SignInSeal(clock);
+        this.seal = seal;
         this.devices = new SignInThrottle(clock);
     }
 

@@ -12,13 +12,15 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Proposes batches that may be larger than an entry of the log: those go in parts. Thread-safe. */
 final class BatchProposer {
-    private final Proposer proposer;
+    private final ReplicatedLog log;
+    private final int operationBytesMax;
     private final int transactionBytesMax;
     private final ReentrantLock staging = new ReentrantLock();
 
-    BatchProposer(Proposer proposer, int transactionBytesMax) {
-        this.proposer = proposer;
-        this.transactionBytesMax = transactionBytesMax;
+    BatchProposer(ReplicatedLog log, RaftSettings.Bounds bounds) {
+        this.log = log;
+        this.operationBytesMax = bounds.operationBytesMax();
+        this.transactionBytesMax = bounds.transactionBytesMax();
     }
 
     /** As {@link dev.trimtab.core.store.ConfigStore#commit} says. */
@@ -28,8 +30,8 @@ final class BatchProposer {
         }
         byte[] whole = StoreOperation.encodeBatch(batch);
         checkSize(whole.length);
-        StoreAnswer answer = whole.length + 8 <= proposer.operationBytesMax()
-                ? proposer.propose(new StoreOperation.Commit(batch))
+        StoreAnswer answer = whole.length + 8 <= operationBytesMax
+                ? log.propose(new StoreOperation.Commit(batch))
                 : commitInParts(whole);
         if (answer.outcomes().size() != batch.size()) {
             throw new IllegalStateException(
@@ -50,7 +52,7 @@ final class BatchProposer {
 
     /** Parts are staged one after the other; only the last entry changes the state, so a crash between leaves nothing. */
     private StoreAnswer commitInParts(byte[] whole) {
-        int partBytes = proposer.operationBytesMax() - 8;
+        int partBytes = operationBytesMax - 8;
         staging.lock();
         try {
             int offset = 0;
@@ -58,7 +60,7 @@ final class BatchProposer {
                 stage(offset, Arrays.copyOfRange(whole, offset, offset + partBytes));
             }
             byte[] last = Arrays.copyOfRange(whole, offset, whole.length);
-            StoreAnswer answer = proposer.propose(new StoreOperation.CommitStaged(whole.length, last));
+            StoreAnswer answer = log.propose(new StoreOperation.CommitStaged(whole.length, last));
             if (answer.outcomes().isEmpty()) { // the session was lost between two parts, and the staged ones with it
                 throw new Failure.Unavailable("the store", Duration.ofSeconds(1)).asException();
             }
@@ -71,7 +73,7 @@ final class BatchProposer {
     /** A part whose answer is lost changed nothing: the batch is not proposed before its last part. */
     private void stage(int offset, byte[] part) {
         try {
-            proposer.propose(new StoreOperation.Stage(offset, part));
+            log.propose(new StoreOperation.Stage(offset, part));
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.OutcomeUnknown) {
                 throw new Failure.Unavailable("the store", Duration.ofSeconds(1)).asException();

@@ -8,12 +8,11 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +75,24 @@ final class DataFolder implements AutoCloseable {
         return folder.resolve("raft");
     }
 
+    /** Where a member of a cluster keeps its name, and Ratis its log, snapshots and vote. */
+    Path cluster() {
+        return folder.resolve("cluster");
+    }
+
+    DataKey key() {
+        return key;
+    }
+
+    Path checkpoints() {
+        return folder.resolve("checkpoints");
+    }
+
+    /** Whether it has the log of a single node, or a restored backup. */
+    boolean hasSingleNodeData() throws IOException {
+        return !isEmpty(raft()) || Files.exists(origin().file());
+    }
+
     Path transactions() {
         return folder.resolve(TRANSACTIONS);
     }
@@ -135,16 +152,7 @@ final class DataFolder implements AutoCloseable {
 
     /** Replaces the file {@link #FORMAT_FILE} of a folder atomically. */
     static void writeFormat(Path folder, String format) throws IOException {
-        Path file = folder.resolve(FORMAT_FILE);
-        Path temporary = folder.resolve("FORMAT.new");
-        Files.write(temporary, List.of(format));
-        try (var channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true); // the name, too
-        }
+        DurableFiles.replace(folder.resolve(FORMAT_FILE), (format + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     private static boolean isEmpty(Path folder) throws IOException {

@@ -16,7 +16,7 @@ import java.util.zip.CRC32;
 /**
  * The state before the first entry of the log: empty, or that of a backup, in a file of the data folder.
  *
- * <p>All members of a group need the same file, as they need the same log. It says nothing any more once there is a snapshot.
+ * <p>It says nothing any more once there is a snapshot.
  */
 record Origin(Path file, DataKey key) {
     static final String NAME = "origin";

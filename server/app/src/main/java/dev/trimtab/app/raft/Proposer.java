@@ -1,6 +1,5 @@
 package dev.trimtab.app.raft;
 
-import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import io.atomix.primitive.PrimitiveState;
@@ -56,7 +55,7 @@ final class Proposer implements AutoCloseable {
     /**
      * Returns when the operation is durable and this node's replica shows it.
      *
-     * @param operation at most {@link #operationBytesMax}
+     * @param operation at most {@link RaftSettings.Bounds#operationBytesMax}
      * @throws FailureException with {@code Unavailable} or {@code OutcomeUnknown}
      */
     StoreAnswer propose(StoreOperation operation) {
@@ -76,11 +75,6 @@ final class Proposer implements AutoCloseable {
         } finally {
             inFlight.release();
         }
-    }
-
-    /** Room for an operation in an entry: what Atomix writes around it stays below 1 KiB. */
-    int operationBytesMax() {
-        return settings.bounds().entryBytesMax() - 1024 - DataKey.OVERHEAD_BYTES;
     }
 
     private StoreAnswer answer(CompletableFuture<byte[]> future, long deadline) {

@@ -26,55 +26,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The replicated store: a raft group of one or more members.
+ * The store on a Raft log: that of a single node, or that of one member of a cluster.
  *
  * <p>Writes return when they are on the disk of a majority and applied on this node; reads are answered from this node's replica
- * and never wait for the log. See ADR 0003 for what is promised.
+ * and never wait for the log. See ADR 3 and ADR 58 for what is promised.
  */
 public final class RaftConfigStore implements ConfigStore, BackupPart {
-    private static final Logger LOG = LoggerFactory.getLogger(RaftConfigStore.class);
     private static final int LEASE_CHARS_MAX = 200;
-    /** Less than this is replayed sooner than anybody notices. */
-    private static final int SNAPSHOT_WORTH_BYTES = 2 * 1024 * 1024;
 
     private final RaftSettings settings;
-    private final DataFolder data;
+    private final ReplicatedLog log;
     private final DiskSpace space;
-    private final RaftNode node;
     private final StoreView view;
     private final TransactionFiles transactions;
-    private final Proposer proposer;
     private final BatchProposer batches;
-    private final boolean isRestored;
-    private final Origin origin;
+    private final Runnable release;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private RaftConfigStore(
-            RaftSettings settings,
-            DataFolder data,
-            DiskSpace space,
-            TransactionFiles transactions,
-            RaftNode node,
-            StoreView view,
-            Proposer proposer) {
+    /** @param release called once, after the log is closed */
+    RaftConfigStore(RaftSettings settings, ReplicatedLog log, Replica replica, DiskSpace space, Runnable release) {
         this.settings = settings;
-        this.data = data;
+        this.log = log;
         this.space = space;
-        this.transactions = transactions;
-        this.node = node;
-        this.view = view;
-        this.proposer = proposer;
-        this.origin = data.origin();
-        this.isRestored = Files.exists(data.origin().file());
-        this.batches = new BatchProposer(proposer, settings.bounds().transactionBytesMax());
+        this.view = replica.view();
+        this.transactions = replica.transactions();
+        this.batches = new BatchProposer(log, settings.bounds());
+        this.release = release;
     }
 
     /** Whether a folder has the data of a server. */
@@ -83,102 +63,32 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     }
 
     /**
-     * Opens the store and returns when its log is replayed and a leader is known.
+     * Opens the store of a single node and returns when its log is replayed.
      *
-     * @throws StartException with one sentence for people: folder not writable, in use or of another format, log or snapshot
-     *     damaged, address in use, JVM options missing, no majority in time
+     * @throws StartException with one sentence for people: folder not writable, in use, of another format or of a cluster, log or
+     *     snapshot damaged, JVM options missing
      */
     public static RaftConfigStore open(RaftSettings settings) {
         RequiredOpens.check();
         DataFolder data = DataFolder.open(settings.dataFolder(), settings.key());
         try {
-            return open(settings, data);
+            if (Membership.isIn(data)) {
+                throw new StartException(
+                        "the data folder " + settings.dataFolder()
+                                + " is that of a cluster member: start it with the settings of the cluster, or restore a backup into an empty folder for a single node");
+            }
+            var space = new DiskSpace(data.raft(), settings.bounds());
+            AtomixLog log = AtomixLog.open(settings, data, space);
+            return new RaftConfigStore(settings, log, log.replica(), space, data::close);
         } catch (RuntimeException e) {
             data.close();
             throw e;
         }
     }
 
-    private static RaftConfigStore open(RaftSettings settings, DataFolder data) {
-        int entryBytesMax =
-                new JournalCheck(data.raft(), RaftNode.GROUP, settings.bounds().entryBytesMax()).run();
-        TransactionFiles transactions = openTransactions(settings, data);
-        var view = new StoreView(firstState(data.origin(), transactions));
-        var space = new DiskSpace(data.raft(), settings.bounds());
-        var flush = new JournalFlush(space);
-        var type = new StorePrimitiveType(
-                self -> new StoreService(self, view, data.origin(), transactions, flush, settings.key()));
-        RaftNode node = RaftNode.open(
-                settings.withBounds(settings.bounds().withEntryBytesMax(entryBytesMax)), data.raft(), type, flush);
-        var proposer = new Proposer(node.client(), type, view, settings);
-        var store = new RaftConfigStore(settings, data, space, transactions, node, view, proposer);
-        try {
-            space.begin();
-            store.join();
-            return store;
-        } catch (RuntimeException e) {
-            store.close(false);
-            throw e;
-        }
-    }
-
-    /** What readers see until the log has an entry. */
-    private static StoreState firstState(Origin origin, TransactionFiles transactions) {
-        try {
-            return origin.read(transactions::append);
-        } catch (IOException e) {
-            throw new StartException("the restored backup cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    private static TransactionFiles openTransactions(RaftSettings settings, DataFolder data) {
-        try {
-            return TransactionFiles.open(
-                    data.transactions(), settings.key(), settings.bounds().segmentBytesMax());
-        } catch (IOException e) {
-            throw new StartException("the folder " + data.transactions() + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    private void join() {
-        long began = System.nanoTime();
-        long deadline = began + settings.startTimeout().toNanos();
-        CompletableFuture<?> started = node.start();
-        try {
-            CompletableFuture.anyOf(started, view.failure())
-                    .get(settings.startTimeout().toNanos(), TimeUnit.NANOSECONDS);
-            proposer.openSession(deadline); // its entry comes after all others, so they are applied when it opens
-            if (!settings.members().isEmpty()) {
-                proposer.propose(new StoreOperation.Join(data.origin().checksum()));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StartException("the start was interrupted", e);
-        } catch (ExecutionException | TimeoutException | IOException | RuntimeException e) {
-            throw notJoined(e);
-        }
-        LOG.atInfo()
-                .addKeyValue("member", settings.memberId())
-                .addKeyValue("index", lastIndex())
-                .addKeyValue("ms", (System.nanoTime() - began) / 1_000_000)
-                .log("store open");
-    }
-
-    private StartException notJoined(Exception e) {
-        if (space.isShort()) {
-            return space.full();
-        }
-        if (view.failed()) {
-            Throwable reason = view.failure().join();
-            return new StartException(
-                    "the store in " + settings.dataFolder() + " cannot be read: " + reason.getMessage()
-                            + ": restore a backup",
-                    reason);
-        }
-        String whom = settings.members().isEmpty()
-                ? "the log did not become ready within "
-                : "no majority of " + settings.members().keySet() + " answered within ";
-        return new StartException(whom + settings.startTimeout().toSeconds() + " s", e);
+    /** By which all that it writes is encrypted. */
+    public DataKey key() {
+        return settings.key();
     }
 
     /** Completes with the reason when nothing more can be written. The log has everything, so a restart may heal that. */
@@ -214,7 +124,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     @Override
     public void deleteBefore(long index) {
         try {
-            transactions.deleteBefore(index, node.snapshotIndex());
+            transactions.deleteBefore(index, log.snapshotIndex());
         } catch (IOException e) {
             throw new UncheckedIOException("old transactions cannot be deleted", e);
         }
@@ -237,12 +147,12 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
             return;
         }
         var note = new StoreOperation.Note(results);
-        if (results.size() > 1 && note.encode().length > proposer.operationBytesMax()) {
+        if (results.size() > 1 && note.encode().length > settings.bounds().operationBytesMax()) {
             int half = results.size() / 2;
             record(results.subList(0, half));
             record(results.subList(half, results.size()));
         } else {
-            proposer.propose(note);
+            log.propose(note);
         }
     }
 
@@ -252,8 +162,8 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     }
 
     /** Tells this store from the one whose backup it was restored from; 0 if it was never restored. */
-    public long generation() throws IOException {
-        return origin.checksum();
+    public long generation() {
+        return log.generation();
     }
 
     @Override
@@ -263,7 +173,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
 
     @Override
     public void hold(BackendId backend, Set<Revision> revisions) {
-        proposer.propose(new StoreOperation.Hold(backend, revisions));
+        log.propose(new StoreOperation.Hold(backend, revisions));
     }
 
     @Override
@@ -276,7 +186,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         if (lease.length() > LEASE_CHARS_MAX) {
             throw new IllegalArgumentException("the name of a lease has at most " + LEASE_CHARS_MAX + " characters");
         }
-        return proposer.propose(new StoreOperation.Acquire(lease, holder, lowestTerm()))
+        return log.propose(new StoreOperation.Acquire(lease, holder, lowestTerm()))
                 .term();
     }
 
@@ -285,7 +195,12 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
      * it. The time in microseconds is above all of them.
      */
     private long lowestTerm() {
-        return isRestored ? ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) : 1;
+        return generation() != 0 ? ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) : 1;
+    }
+
+    @Override
+    public void confirmLeadership() {
+        log.confirmLeadership();
     }
 
     @Override
@@ -343,40 +258,15 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
 
     /** Takes a snapshot and drops the files of the log that it makes superfluous; returns at once. */
     CompletableFuture<Void> compact() {
-        return node.compact();
-    }
-
-    private void closeTransactions() {
-        try {
-            transactions.close();
-        } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("the newest transactions are written again at the next start");
-        }
+        return log.compact();
     }
 
     /** Closes in bounded time; what is under way then has an unknown outcome. A second call does nothing. */
     @Override
     public void close() {
-        close(isSnapshotWanted());
-    }
-
-    /** Not in a group: a member that is a little behind would be sent the snapshot, and miss the transactions before it. */
-    private boolean isSnapshotWanted() {
-        return settings.members().isEmpty()
-                && view.appliedBytes() >= SNAPSHOT_WORTH_BYTES
-                && !view.failed()
-                && !space.isShort();
-    }
-
-    private void close(boolean withSnapshot) {
         if (closed.compareAndSet(false, true)) {
-            proposer.close();
-            if (withSnapshot) {
-                node.takeClosingSnapshot();
-            }
-            node.close();
-            closeTransactions();
-            data.close();
+            log.close();
+            release.run();
         }
     }
 }

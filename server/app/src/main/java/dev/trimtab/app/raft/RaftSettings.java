@@ -3,33 +3,20 @@ package dev.trimtab.app.raft;
 import dev.trimtab.core.encryption.DataKey;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Settings of the replicated store; a wrong one stops the start.
  *
- * @param memberId this server's name in the group; stays the same as long as the data folder lives
- * @param members every member of the group with its {@code host:port}, this one included; empty for a single node, which
- *     listens on no port at all
  * @param dataFolder where log and snapshots are; made when it is missing
- * @param key by which all of it is encrypted; the members of a group have the same
- * @param electionTimeout how long a follower waits for its leader, at least twice the heartbeat; default 750 ms,
- *     and 100 ms for a single node, which only waits for itself
- * @param heartbeat how often a leader shows that it lives; default 250 ms, and 50 ms for a single node
- * @param sessionTimeout after which the group forgets a silent proposer; default 10 s
+ * @param key by which all of it is encrypted; the members of a cluster have the same
+ * @param sessionTimeout after which Atomix forgets a silent proposer; default 10 s
  * @param startTimeout longest wait until the log is replayed and a leader is known; default 60 s
  * @param commitTimeout longest wait for the answer to one entry; default 5 s
  * @param bounds how large things may become
  */
 public record RaftSettings(
-        String memberId,
-        Map<String, String> members,
         Path dataFolder,
         DataKey key,
-        Duration electionTimeout,
-        Duration heartbeat,
         Duration sessionTimeout,
         Duration startTimeout,
         Duration commitTimeout,
@@ -62,71 +49,34 @@ public record RaftSettings(
             require(inFlightMax >= 1 && inFlightMax <= 16, "in-flight-max", inFlightMax);
         }
 
+        /** Room for an operation in an entry: what the libraries write around it stays below 1 KiB. */
+        int operationBytesMax() {
+            return entryBytesMax - KIB - DataKey.OVERHEAD_BYTES;
+        }
+
         Bounds withEntryBytesMax(int other) {
             return new Bounds(other, segmentBytesMax, transactionBytesMax, inFlightMax);
         }
     }
 
     public RaftSettings {
-        members = Collections.unmodifiableMap(new TreeMap<>(members));
-        require(memberId.matches("[a-z0-9][a-z0-9-]{0,62}"), "member-id", memberId);
-        require(members.isEmpty() || members.containsKey(memberId), "members", members);
-        members.values().forEach(address -> require(address.matches(".+:[0-9]{1,5}"), "members", address));
-        requirePositive(heartbeat, "heartbeat");
-        require(electionTimeout.compareTo(heartbeat.multipliedBy(2)) >= 0, "election-timeout", electionTimeout);
-        require(sessionTimeout.compareTo(electionTimeout.multipliedBy(2)) >= 0, "session-timeout", sessionTimeout);
+        requirePositive(sessionTimeout, "session-timeout");
         requirePositive(startTimeout, "start-timeout");
         requirePositive(commitTimeout, "commit-timeout");
     }
 
-    /** A single node with the defaults. */
+    /** The defaults for one node's folder. */
     public static RaftSettings singleNode(Path dataFolder, DataKey key) {
         return new RaftSettings(
-                "trimtab-0",
-                Map.of(),
-                dataFolder,
-                key,
-                Duration.ofMillis(100),
-                Duration.ofMillis(50),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(60),
-                Duration.ofSeconds(5),
-                Bounds.DEFAULT);
-    }
-
-    /** One member of a group with the defaults. */
-    public static RaftSettings member(String memberId, Map<String, String> members, Path dataFolder, DataKey key) {
-        RaftSettings one = singleNode(dataFolder, key);
-        return new RaftSettings(
-                memberId,
-                members,
-                dataFolder,
-                key,
-                Duration.ofMillis(750),
-                Duration.ofMillis(250),
-                one.sessionTimeout,
-                one.startTimeout,
-                one.commitTimeout,
-                one.bounds);
+                dataFolder, key, Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofSeconds(5), Bounds.DEFAULT);
     }
 
     public RaftSettings withBounds(Bounds other) {
-        return new RaftSettings(
-                memberId,
-                members,
-                dataFolder,
-                key,
-                electionTimeout,
-                heartbeat,
-                sessionTimeout,
-                startTimeout,
-                commitTimeout,
-                other);
+        return new RaftSettings(dataFolder, key, sessionTimeout, startTimeout, commitTimeout, other);
     }
 
     public RaftSettings withTimeouts(Duration start, Duration commit) {
-        return new RaftSettings(
-                memberId, members, dataFolder, key, electionTimeout, heartbeat, sessionTimeout, start, commit, bounds);
+        return new RaftSettings(dataFolder, key, sessionTimeout, start, commit, bounds);
     }
 
     private static void requirePositive(Duration value, String name) {

@@ -51,13 +51,6 @@ sealed interface StoreOperation {
     /** Notes what a backend may hold. */
     record Hold(BackendId backend, Set<Revision> revisions) implements StoreOperation {}
 
-    /**
-     * Says with which state before the log a member of a group begins.
-     *
-     * @param origin {@link Origin#checksum}
-     */
-    record Join(long origin) implements StoreOperation {}
-
     default byte[] encode() {
         return bytes(out -> {
             out.writeByte(VERSION);
@@ -91,10 +84,6 @@ sealed interface StoreOperation {
                     out.writeUTF(backend.toString());
                     StoreFormat.writeHeld(revisions, out);
                 }
-                case Join(long origin) -> {
-                    out.writeByte(7);
-                    out.writeLong(origin);
-                }
             }
         });
     }
@@ -115,7 +104,6 @@ sealed interface StoreOperation {
                 case 4 -> new Note(StoreFormat.readList(in, StoreFormat::readResult));
                 case 5 -> new Acquire(in.readUTF(), in.readUTF(), 1); // of format 2
                 case 6 -> new Hold(BackendId.parse(in.readUTF()), StoreFormat.readHeld(in));
-                case 7 -> new Join(in.readLong());
                 case 8 -> new Acquire(in.readUTF(), in.readUTF(), in.readLong());
                 default -> throw new IOException("operation of unknown kind " + kind);
             };

@@ -1,10 +1,6 @@
 package dev.trimtab.app.raft;
 
 import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.Proposal;
-import dev.trimtab.core.store.StoreState;
 import io.atomix.primitive.PrimitiveType;
 import io.atomix.primitive.service.BackupInput;
 import io.atomix.primitive.service.BackupOutput;
@@ -19,14 +15,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOError;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.List;
-import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated state machine: what each entry of the log does depends on the entry and the state alone.
+ * Runs the {@link Replica} as a service of Atomix.
  *
  * <p>Atomix calls it from one thread, in the order of the log. An entry that cannot be applied (of a newer version, damaged,
  * not forced to the disk) stops this replica for good: it must not go on without it and come to another state than the others.
@@ -37,29 +30,18 @@ final class StoreService implements PrimitiveService {
     private static final String SNAPSHOT = "snapshot";
 
     private final Serializer serializer;
+    private final Replica replica;
     private final StoreView view;
     private final Origin origin;
-    private final TransactionFiles transactions;
     private final JournalFlush flush;
     private final DataKey key;
-    private StagedBatches staged = new StagedBatches();
     private boolean hasState;
-    /** Of the first member that joined the group. */
-    private OptionalLong originOfGroup = OptionalLong.empty();
-    /** Of this member; empty if it goes on from a snapshot. */
-    private OptionalLong originOfMember = OptionalLong.empty();
 
-    StoreService(
-            PrimitiveType<?, ?, ?> type,
-            StoreView view,
-            Origin origin,
-            TransactionFiles transactions,
-            JournalFlush flush,
-            DataKey key) {
+    StoreService(PrimitiveType<?, ?, ?> type, Replica replica, Origin origin, JournalFlush flush, DataKey key) {
         this.serializer = Serializer.using(type.namespace());
-        this.view = view;
+        this.replica = replica;
+        this.view = replica.view();
         this.origin = origin;
-        this.transactions = transactions;
         this.flush = flush;
         this.key = key;
     }
@@ -67,11 +49,7 @@ final class StoreService implements PrimitiveService {
     /** The service's life begins with a snapshot's state, or else with the one before the log. */
     private void begin() throws IOException {
         if (!hasState) {
-            StoreState state = origin.read(transactions::append);
-            transactions.goOnAfter(state.lastIndex());
-            transactions.relyOnLast(0);
-            view.replace(0, state);
-            originOfMember = OptionalLong.of(origin.checksum());
+            replica.begin(origin);
             hasState = true;
         }
     }
@@ -101,56 +79,7 @@ final class StoreService implements PrimitiveService {
         // Parts are forced one by one, although nothing is promised for them: whoever commits next would wait for all.
         flush.upTo(index);
         view.countApplied(commit.value().length);
-        if (operation instanceof StoreOperation.Stage(int offset, byte[] part)) {
-            return view.apply(index, _ -> {
-                staged.stage(session, offset, part);
-                return new StoreAnswer(index, List.of(), 0);
-            });
-        }
-        StoreAnswer answer = view.apply(index, state -> change(state, index, session, operation));
-        view.wakeWatchers();
-        return answer;
-    }
-
-    private StoreAnswer change(StoreState state, long index, long session, StoreOperation operation) {
-        return switch (operation) {
-            case StoreOperation.Commit(var batch) -> committed(state, index, batch);
-            case StoreOperation.CommitStaged(int length, byte[] part) -> {
-                byte[] batch = staged.finish(session, length, part);
-                yield committed(state, index, batch.length == 0 ? List.of() : StoreOperation.decodeBatch(batch));
-            }
-            case StoreOperation.Note(var results) -> {
-                results.forEach(state::record);
-                yield new StoreAnswer(index, List.of(), 0);
-            }
-            case StoreOperation.Hold(BackendId backend, var revisions) -> {
-                state.hold(backend, revisions);
-                yield new StoreAnswer(index, List.of(), 0);
-            }
-            case StoreOperation.Acquire acquire ->
-                new StoreAnswer(index, List.of(), state.acquire(acquire.lease(), acquire.lowest()));
-            case StoreOperation.Join(long other) -> {
-                requireSameOrigin(other);
-                yield new StoreAnswer(index, List.of(), 0);
-            }
-            case StoreOperation.Stage _ -> throw new IllegalStateException("a part of a batch changes no state");
-        };
-    }
-
-    /** The first member decides: a later one that began with another state stops, and the others go on. */
-    private void requireSameOrigin(long other) {
-        if (originOfGroup.isEmpty()) {
-            originOfGroup = OptionalLong.of(other);
-        }
-        if (originOfMember.isPresent() && !originOfMember.equals(originOfGroup)) {
-            throw new IllegalStateException("it was restored from another backup than the other members of its group");
-        }
-    }
-
-    private StoreAnswer committed(StoreState state, long index, List<Proposal> batch) {
-        List<CommitOutcome> outcomes = batch.stream().map(state::commit).toList();
-        transactions.flush(); // who sees the new index can read up to it
-        return new StoreAnswer(index, outcomes, 0);
+        return replica.apply(index, session, operation);
     }
 
     /**
@@ -166,7 +95,6 @@ final class StoreService implements PrimitiveService {
         }
         try {
             begin();
-            transactions.relyOnLast(view.appliedIndex());
             write(output);
         } catch (IOException | RuntimeException e) {
             view.fail(e);
@@ -177,31 +105,15 @@ final class StoreService implements PrimitiveService {
 
     private void write(BackupOutput output) throws IOException {
         try (var out = new DataOutputStream(key.encrypting(SNAPSHOT, SnapshotFrames.output(output)))) {
-            out.writeLong(view.appliedIndex());
-            staged.writeTo(out);
-            view.read(state -> write(state, out));
-        }
-    }
-
-    private static StoreState write(StoreState state, DataOutputStream out) {
-        try {
-            state.writeTo(out);
-            return state;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            replica.writeTo(view.appliedIndex(), out);
         }
     }
 
     @Override
     public void restore(BackupInput input) {
         try (var in = new DataInputStream(key.decrypting(SNAPSHOT, SnapshotFrames.input(input)))) {
-            long index = in.readLong();
-            staged = StagedBatches.readFrom(in);
-            var state = StoreState.readFrom(in, transactions::append);
-            in.skip(Long.MAX_VALUE); // to the end, where the checksum is
-            goOnWith(state);
-            transactions.relyOnLast(index);
-            view.replace(index, state);
+            replica.readFrom(in);
+            hasState = true;
         } catch (IOException | RuntimeException e) {
             var damaged = new IllegalStateException("the snapshot is damaged: " + e.getMessage(), e);
             view.fail(damaged);
@@ -209,21 +121,14 @@ final class StoreService implements PrimitiveService {
         }
     }
 
-    private void goOnWith(StoreState state) throws IOException {
-        transactions.flush();
-        transactions.goOnAfter(state.lastIndex());
-        originOfMember = OptionalLong.empty();
-        hasState = true;
-    }
-
     @Override
     public void expire(SessionId session) {
-        staged.drop(session.id());
+        replica.dropStaged(session.id());
     }
 
     @Override
     public void close(SessionId session) {
-        staged.drop(session.id());
+        replica.dropStaged(session.id());
     }
 
     @Override

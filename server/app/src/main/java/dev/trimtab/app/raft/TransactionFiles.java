@@ -67,16 +67,40 @@ final class TransactionFiles implements AutoCloseable {
     /** @param segmentBytesMax after which a file is followed by the next one */
     static TransactionFiles open(Path folder, DataKey key, long segmentBytesMax) throws IOException {
         var opened = new TransactionFiles(folder, key, segmentBytesMax);
+        opened.reopen();
+        return opened;
+    }
+
+    /** Reads anew which files there are, after a snapshot has replaced them. Nobody may read meanwhile. */
+    synchronized void reopen() throws IOException {
+        close();
+        segments.clear();
+        saved.clear();
+        unforced.clear();
         Files.createDirectories(folder);
         try (var files = Files.list(folder)) {
             files.forEach(file -> {
                 Matcher name = NAME.matcher(file.getFileName().toString());
                 if (name.matches()) {
-                    opened.add(Long.parseLong(name.group(1)), file);
+                    add(Long.parseLong(name.group(1)), file);
                 }
             });
         }
-        return opened;
+    }
+
+    /** Puts the files up to a transaction into another folder: hard links to those that are complete, and a copy of the one that may still grow. */
+    synchronized void linkInto(Path other, long newest) throws IOException {
+        Files.createDirectories(other);
+        var kept = segments.headMap(newest, true);
+        for (var segment : kept.entrySet()) {
+            Path file = segment.getValue().file();
+            Path link = other.resolve(file.getFileName());
+            if (segment.getKey() < kept.lastKey()) {
+                DurableFiles.link(link, file);
+            } else {
+                Files.copy(file, link);
+            }
+        }
     }
 
     private void add(long first, Path file) {

@@ -37,7 +37,7 @@ public final class ClientTls {
         }
     }
 
-    private static TrustManager[] trusting(Path authorities) {
+    static TrustManager[] trusting(Path authorities) {
         try (InputStream pem = Files.newInputStream(authorities)) {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);

@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param audit how much of the audit record is kept
  * @param opa the Open Policy Agent server that decides who may do what; {@code opa-url}, {@code opa-timeout-ms}, {@code opa-cache-seconds};
  *     without the first the server decides by itself
+ * @param cluster of a node of a cluster; {@code cluster-address}, without it the server is a single node
  * @param limits the bounds
  */
 public record ServerConfig(
@@ -71,6 +72,7 @@ public record ServerConfig(
         Optional<OidcSettings> oidc,
         AuditSettings audit,
         Optional<OpaSettings> opa,
+        Optional<ClusterSettings> cluster,
         Limits limits) {
 
     /** As a browser sends it: without a default port, path or capital letters. */
@@ -203,6 +205,7 @@ public record ServerConfig(
                         settings.number("audit-days", 1, 36_500, 365),
                         (long) settings.number("audit-mebibytes", 32, 1 << 20, 1024) << 20),
                 settings.opa(),
+                ClusterSettings.read(settings),
                 new Limits(
                         settings.number("message-bytes-max", 4096, 1 << 30, 64 << 20),
                         settings.number("set-operations-max", 1, 1_000_000, 10_000),
@@ -235,7 +238,7 @@ public record ServerConfig(
     }
 
     /** Takes settings out one by one, so that what is left over is unknown. */
-    private static final class Settings {
+    static final class Settings {
         private final Map<String, String> values;
         private final Set<String> known = new TreeSet<>();
 
@@ -393,7 +396,7 @@ public record ServerConfig(
                     + example + ", or an http address of this machine");
         }
 
-        private Optional<Path> file(String key) {
+        Optional<Path> file(String key) {
             return Optional.ofNullable(optional(key)).map(file -> readable(key, file));
         }
 
@@ -467,7 +470,7 @@ public record ServerConfig(
                     Path.of(text("plugins", "plugins")), hosts, new PluginBounds(PluginClient.DEFAULT, hooks));
         }
 
-        private @Nullable String optional(String key) {
+        @Nullable String optional(String key) {
             known.add(key);
             return values.get(key);
         }
@@ -478,6 +481,10 @@ public record ServerConfig(
                 throw new StartException("setting " + key + " names a file that cannot be read: " + value);
             }
             return file;
+        }
+
+        boolean hasAny(String prefix) {
+            return values.keySet().stream().anyMatch(key -> key.startsWith(prefix));
         }
 
         void refuseUnknown() {

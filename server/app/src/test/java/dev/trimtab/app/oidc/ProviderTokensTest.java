@@ -9,6 +9,7 @@ import dev.trimtab.app.identity.CredentialVerifier;
 import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.identity.Identity;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.net.URI;
@@ -49,7 +50,7 @@ class ProviderTokensTest {
                 "preferred_username",
                 Optional.empty(),
                 List.of("openid", "groups", "offline_access"));
-        return OpenIdConnect.open(settings, now::get);
+        return OpenIdConnect.connect(settings, now::get).on(ConfigStore.inMemory());
     }
 
     @AfterEach

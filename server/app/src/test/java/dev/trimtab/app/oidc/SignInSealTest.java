@@ -2,6 +2,7 @@ package dev.trimtab.app.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.store.ConfigStore;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +14,7 @@ class SignInSealTest {
             BegunSignIn.of(URI.create("https://trimtab.example.org/api/v1/oidc/callback"), "/portal/targets?q=ä");
 
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-    private final SignInSeal seal = new SignInSeal(now::get);
+    private final SignInSeal seal = SignInSeal.of(ConfigStore.inMemory(), now::get);
 
     @Test
     void browserKeepsASignInForTenMinutes() {
@@ -31,7 +32,8 @@ class SignInSealTest {
         String altered =
                 kept.substring(0, middle) + (kept.charAt(middle) == 'A' ? 'B' : 'A') + kept.substring(middle + 1);
 
-        assertThat(List.of(altered, new SignInSeal(now::get).close(BEGUN), "x", ""))
+        assertThat(List.of(
+                        altered, SignInSeal.of(ConfigStore.inMemory(), now::get).close(BEGUN), "x", ""))
                 .allSatisfy(text -> assertThat(seal.open(text)).isEmpty());
     }
 }

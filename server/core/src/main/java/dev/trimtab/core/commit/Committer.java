@@ -49,6 +49,9 @@ public final class Committer {
     /** How soon it sees what nobody wakes it for: a caller that has left, a transaction of another node, a stop. */
     private static final Duration POLL = Duration.ofMillis(20);
 
+    /** Replaying one transaction takes less, even if it adds a large model. */
+    private static final Duration STALL_MAX = Duration.ofSeconds(30);
+
     private final ConfigStore store;
     private final TransactionSettings settings;
     private final WorkingTrees trees = new WorkingTrees();
@@ -127,6 +130,21 @@ public final class Committer {
     /** Applies what the log holds beyond the trees; called before anything else. */
     public void follow() {
         log.follow();
+    }
+
+    /** Waits until the trees have what the log has now, for as long as they advance. For any thread. */
+    public void awaitLog() {
+        long last = store.lastIndex();
+        try {
+            for (long before = -1; !log.await(last, STALL_MAX); before = log.followed()) {
+                if (log.followed() == before) {
+                    throw new Failure.Unavailable("transaction " + (before + 1), STALL_MAX).asException();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Failure.Unavailable("the server", STALL_MAX).asException();
+        }
     }
 
     /** Queues a command; false if too many wait. For any thread. */

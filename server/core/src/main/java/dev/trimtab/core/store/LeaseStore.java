@@ -1,7 +1,7 @@
 package dev.trimtab.core.store;
 
 /** Fencing terms. Thread-safe; calls block. */
-public interface LeaseStore {
+public interface LeaseStore extends Leadership {
     /**
      * A number greater than every number given before, for any lease; the fencing term of the new holder of {@code lease}. Durable on return.
      *

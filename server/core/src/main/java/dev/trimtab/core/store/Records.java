@@ -26,6 +26,7 @@ final class Records {
         WORKFLOWS("workflows/", "workflow instances", 64),
         /** What adapters have made follows from the configuration, which has its own bounds. Refusing it would orphan objects. */
         LEDGERS("ledgers/", "ledgers", Long.MAX_VALUE >> 21),
+        PROVIDER_SESSIONS("provider-sessions/", "sessions of the identity provider", 128),
         OTHERS("", "accounts, sessions and other records", 64);
 
         private final String prefix;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What backends have answered, and what they may hold. Thread-safe; calls block. */
-public interface ResultStore {
+public interface ResultStore extends Leadership {
     /** Notes what a backend answered; replaces the earlier note of the same transaction and backend. Durable on return. */
     void record(List<TargetResult> results);
 

@@ -137,8 +137,38 @@ public final class TransactionService implements AutoCloseable {
      * @throws IOException if the folder cannot be read
      */
     public void start(CheckpointFolder checkpoints, Supplier<Collection<TargetSnapshot>> held) throws IOException {
+        follow(checkpoints, held);
+        lead();
+    }
+
+    /**
+     * Brings the trees up to the log's end, from the newest checkpoint in a folder, and keeps them there. Writes nothing to the store. Called once.
+     *
+     * @param held as for {@link #start(CheckpointFolder, Supplier)}
+     */
+    public void follow(CheckpointFolder checkpoints, Supplier<Collection<TargetSnapshot>> held) throws IOException {
         committer.restore(checkpoints, held);
-        start();
+        follow();
+    }
+
+    private void follow() {
+        committer.follow();
+        log.atInfo().addKeyValue("transaction", committer.followed()).log("configuration restored from the log");
+        queue.start();
+    }
+
+    /**
+     * Waits until the trees have all of the log; commands may come from then on. Called once, on the leader.
+     *
+     * @return the term with which the id of each of its proposals begins
+     * @throws FailureException with {@code Unavailable} if the store does not answer, or the trees do not catch up
+     */
+    public long lead() {
+        long term = store.acquire("proposals", "transaction service");
+        committer.begin(term);
+        committer.awaitLog();
+        DenyCheck.warn(models, targets);
+        return term;
     }
 
     /** Adds a check that every later command has to pass. */
@@ -148,11 +178,8 @@ public final class TransactionService implements AutoCloseable {
 
     /** Brings the trees up to the log's end and begins to take commands; called once. */
     public void start() {
-        committer.begin(store.acquire("proposals", "transaction service"));
-        committer.follow();
-        log.atInfo().addKeyValue("transaction", committer.followed()).log("configuration restored from the log");
-        DenyCheck.warn(models, targets);
-        queue.start();
+        follow();
+        lead();
     }
 
     /**

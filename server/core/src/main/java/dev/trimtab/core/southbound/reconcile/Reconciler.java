@@ -257,6 +257,7 @@ public final class Reconciler implements Runnable {
             throws BackendRefusedException, BackendUnavailableException {
         List<BackendChange> parts = planner.parts(change, intended);
         for (int i = 0; i < parts.size(); i++) {
+            results.requireLeadership();
             try {
                 backend.set(parts.get(i));
             } catch (BackendUnavailableException e) {
@@ -266,6 +267,7 @@ public final class Reconciler implements Runnable {
                 }
                 throw e;
             } catch (BackendRefusedException e) {
+                results.requireLeadership();
                 if (i == 0) {
                     throw e;
                 }

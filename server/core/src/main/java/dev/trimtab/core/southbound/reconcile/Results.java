@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound.reconcile;
 
 import com.google.common.collect.Lists;
 import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.ResultStore;
@@ -88,6 +89,15 @@ public final class Results implements Controller {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** A deposed leader sends nothing, and a backend that fences it has refused no change. */
+    void requireLeadership() throws BackendUnavailableException {
+        try {
+            store.confirmLeadership();
+        } catch (FailureException _) {
+            throw new BackendUnavailableException("this node does not lead the cluster");
         }
     }
 

@@ -1,0 +1,73 @@
+package dev.trimtab.app;
+
+import dev.trimtab.app.oidc.OpenIdConnect;
+import dev.trimtab.app.policy.PolicyAuthorizer;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.app.start.StartException;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.Targets;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** What is slow to load and needs no store, so that it loads while the store opens. It serves one {@link Standby}. */
+final class Loading implements AutoCloseable {
+    private final Targets targets;
+    private final ModelLoader program = new ModelLoader();
+    private final CompletableFuture<Models> models = CompletableFuture.supplyAsync(program::load);
+    private final CompletableFuture<Authorizer> policy;
+    private final CompletableFuture<Optional<OpenIdConnect.Connected>> provider;
+
+    Loading(ServerConfig config, Clock clock) {
+        var all = new Targets(new ChangeFeed(config.limits().changesHeld()));
+        this.targets = all;
+        this.policy = CompletableFuture.supplyAsync(() -> config.opa()
+                .map(opa -> PolicyAuthorizer.at(opa, all))
+                .orElseGet(() -> PolicyAuthorizer.inProcess(all)));
+        this.provider = CompletableFuture.supplyAsync(() -> connect(config, clock));
+    }
+
+    private static Optional<OpenIdConnect.Connected> connect(ServerConfig config, Clock clock) {
+        try {
+            return config.oidc().map(settings -> OpenIdConnect.connect(settings, clock));
+        } catch (IllegalStateException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    Targets targets() {
+        return targets;
+    }
+
+    ModelLoader program() {
+        return program;
+    }
+
+    Models models() {
+        return ready(models);
+    }
+
+    Authorizer authorizer() {
+        return ready(policy);
+    }
+
+    Optional<OpenIdConnect.Connected> provider() {
+        return ready(provider);
+    }
+
+    private static <T> T ready(CompletableFuture<T> part) {
+        try {
+            return part.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof StartException start ? start : e;
+        }
+    }
+
+    @Override
+    public void close() {
+        program.close();
+    }
+}

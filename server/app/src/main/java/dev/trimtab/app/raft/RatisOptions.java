@@ -1,0 +1,82 @@
+package dev.trimtab.app.raft;
+
+import dev.trimtab.app.start.ClusterSettings;
+import dev.trimtab.app.start.ClusterTls;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys.Log;
+import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
+import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/** Where Trimtab departs from the defaults of Ratis, and why. */
+final class RatisOptions {
+    /** Of one entry, and of what is sent to a follower at a time. */
+    static final SizeInBytes ENTRY_BYTES_MAX = SizeInBytes.valueOf("1MB");
+
+    private static final int SEGMENT_BYTES_MAX = 8 << 20;
+
+    private RatisOptions() {}
+
+    static RaftProperties properties(ClusterSettings cluster, RaftSettings settings, DataFolder data) {
+        var properties = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(
+                properties, List.of(data.cluster().toAbsolutePath().toFile()));
+        GrpcConfigKeys.Server.setHost(properties, cluster.listen());
+        GrpcConfigKeys.Server.setPort(properties, cluster.address().port());
+        // One connection to each member: under load, heartbeats then cost no stream of their own.
+        GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
+        timeouts(properties, cluster.electionTimeout());
+        log(properties, Math.min(SEGMENT_BYTES_MAX, settings.bounds().segmentBytesMax()));
+        return properties;
+    }
+
+    private static void timeouts(RaftProperties properties, Duration election) {
+        Rpc.setTimeoutMin(properties, time(election));
+        Rpc.setTimeoutMax(properties, time(election.multipliedBy(2)));
+        Rpc.setRequestTimeout(properties, time(election.multipliedBy(4)));
+        // A new member answers nothing while it installs a large snapshot.
+        RaftServerConfigKeys.setStagingTimeout(properties, time(Duration.ofSeconds(60)));
+        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, time(Duration.ofSeconds(60)));
+        // After a pause of a minute Ratis would close itself. Terms and the lease make that needless.
+        RaftServerConfigKeys.setCloseThreshold(properties, time(Duration.ofDays(365)));
+        // A leader that lost its majority would not stand for election for 10 s.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(election.multipliedBy(2)));
+        // A member that returns would wait up to 5 s for the leader's next try.
+        Log.Appender.setRetryPolicy(properties, "10ms,10, 200ms,1000000000");
+        Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
+        // Proposals are never repeated under the same call id.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(2)));
+    }
+
+    private static void log(RaftProperties properties, int segmentBytes) {
+        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(segmentBytes));
+        Log.setSegmentCacheNumMax(properties, 1);
+        Log.Appender.setBufferByteLimit(properties, ENTRY_BYTES_MAX);
+        Log.setWriteBufferSize(properties, SizeInBytes.valueOf(2 * ENTRY_BYTES_MAX.getSize()));
+        Log.Appender.setSnapshotChunkSizeMax(properties, ENTRY_BYTES_MAX);
+        // An entry for each advance of the commit index would double the fsyncs.
+        Log.setLogMetadataEnabled(properties, false);
+        // A member that is away must not fill the others' disks. One that is a little behind finds the open segment.
+        Log.setPurgeUptoSnapshotIndex(properties, true);
+        Log.setPurgeGap(properties, 1);
+        Snapshot.setCreationGap(properties, 1);
+    }
+
+    static Parameters parameters(ClusterTls tls) {
+        var parameters = new Parameters();
+        GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.trustManager(), true));
+        return parameters;
+    }
+
+    private static TimeDuration time(Duration duration) {
+        return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}
