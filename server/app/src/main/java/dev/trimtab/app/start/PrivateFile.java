@@ -3,6 +3,7 @@ package dev.trimtab.app.start;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,12 +30,25 @@ record PrivateFile(Path path) {
             return Optional.empty();
         }
         if (POSIX && !MODE.containsAll(Files.getPosixFilePermissions(path))) {
+            narrow();
+        }
+        return Optional.of(Files.readAllBytes(path));
+    }
+
+    /** A Kubernetes secret is read-only, belongs to root, and is read through its group. */
+    private void narrow() throws IOException {
+        try {
+            Files.setPosixFilePermissions(path, MODE);
             log.atWarn()
                     .addKeyValue("file", path)
                     .log("file with secrets could be read by others, its mode is now 600");
-            Files.setPosixFilePermissions(path, MODE);
+        } catch (FileSystemException _) {
+            if (Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_READ)) {
+                log.atWarn()
+                        .addKeyValue("file", path)
+                        .log("file with secrets can be read by everybody, and its mode cannot be changed");
+            }
         }
-        return Optional.of(Files.readAllBytes(path));
     }
 
     /** Replaces the file in one step, and returns when the disk has it. */

@@ -8,6 +8,7 @@ import dev.trimtab.app.plugin.PluginBounds;
 import dev.trimtab.app.plugin.PluginConfig;
 import dev.trimtab.app.plugin.PluginTls;
 import dev.trimtab.app.policy.OpaSettings;
+import dev.trimtab.core.backup.BackupSchedule;
 import dev.trimtab.core.catalog.ModelBounds;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.model.TargetId;
@@ -55,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param opa the Open Policy Agent server that decides who may do what; {@code opa-url}, {@code opa-timeout-ms}, {@code opa-cache-seconds};
  *     without the first the server decides by itself
  * @param cluster of a node of a cluster; {@code cluster-address}, without it the server is a single node
+ * @param backups those that the server takes by itself; {@code backup-folder}, without it there are none
  * @param limits the bounds
  */
 public record ServerConfig(
@@ -73,6 +75,7 @@ public record ServerConfig(
         AuditSettings audit,
         Optional<OpaSettings> opa,
         Optional<ClusterSettings> cluster,
+        Optional<BackupSchedule> backups,
         Limits limits) {
 
     /** As a browser sends it: without a default port, path or capital letters. */
@@ -206,6 +209,7 @@ public record ServerConfig(
                         (long) settings.number("audit-mebibytes", 32, 1 << 20, 1024) << 20),
                 settings.opa(),
                 ClusterSettings.read(settings),
+                settings.backups(Path.of(settings.text("data", "data"))),
                 new Limits(
                         settings.number("message-bytes-max", 4096, 1 << 30, 64 << 20),
                         settings.number("set-operations-max", 1, 1_000_000, 10_000),
@@ -267,6 +271,25 @@ public record ServerConfig(
                         + ", which is in the data folder; the key has to lie elsewhere");
             }
             return new DataKeyFile(file);
+        }
+
+        Optional<BackupSchedule> backups(Path data) {
+            @Nullable String folder = optional("backup-folder");
+            var interval = Duration.ofMinutes(number("backup-interval-minutes", 1, 525_600, 1440));
+            int keep = number("backup-keep", 1, 10_000, 7);
+            if (folder == null) {
+                if (values.containsKey("backup-interval-minutes") || values.containsKey("backup-keep")) {
+                    throw new StartException(
+                            "setting backup-folder is missing, and the other settings of backups need it");
+                }
+                return Optional.empty();
+            }
+            Path path = Path.of(folder).toAbsolutePath().normalize();
+            if (path.startsWith(data.toAbsolutePath().normalize())) {
+                throw new StartException("setting backup-folder names " + path
+                        + ", which is in the data folder; backups have to lie elsewhere");
+            }
+            return Optional.of(new BackupSchedule(path, interval, keep));
         }
 
         int number(String key, int min, int max, int fallback) {

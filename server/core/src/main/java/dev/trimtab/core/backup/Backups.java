@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,15 @@ public final class Backups {
             throw new Failure.Throttled("another backup is being taken", RETRY).asException();
         }
         log.atInfo().addKeyValue("principal", principal.subject()).log("a backup is being taken");
+        return keepParts();
+    }
+
+    /** Begins a backup for the server itself; empty while another one is being taken. */
+    Optional<Backup> beginIfFree() throws IOException {
+        return free.tryAcquire() ? Optional.of(keepParts()) : Optional.empty();
+    }
+
+    private Backup keepParts() throws IOException {
         var backup = new Backup(key.id(), free::release);
         try {
             for (BackupPart part : parts) {
