@@ -42,6 +42,7 @@
     <module>client</module>
     <module>cli</module>
     <module>examples/balancer</module>
+    <module>distribution/packager</module>
     <module>test/fixtures</module>
     <module>test/architecture</module>
     <module>test/models</module>

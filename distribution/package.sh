@@ -47,7 +47,7 @@ stage() {
     [ -e "$home/portal/target/site/portal/index.html" ] ||
         fail "the build made no portal; the line that begins with 'portal:' in $home/target/build.log says why"
     if [ ! -d "$staged" ] || [ "$(cat "$mark" 2>/dev/null)" != "$JAVA_HOME" ] || [ "$built" -nt "$mark" ] ||
-        [ -n "$(find "$distribution" "$JAVA_HOME/release" "$cli_jar" -newer "$mark" -print -quit)" ]; then
+        [ -n "$(find "$distribution"/{bin,*.sh,server.options} "$JAVA_HOME/release" "$cli_jar" -newer "$mark" -print -quit)" ]; then
         rm -rf "$home/target/distribution"
         stage_programs "$staged"
         printf '%s\n' "$JAVA_HOME" >"$mark"
@@ -65,6 +65,9 @@ package() {
     stage
     tar -C "${staged%/*}" "${owner[@]}" --numeric-owner -czf "$archive.new" "$name"
     mv -f "$archive.new" "$archive"
+    # shellcheck source=distribution/artifacts.sh
+    . "$distribution/artifacts.sh"
+    make_artifacts "$archive"
     printf '%s\n' "$archive"
 }
 

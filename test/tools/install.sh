@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -25,8 +25,9 @@ JAVA_OF_CLIENTS='org.openapitools:jackson-databind-nullable:0.2.13 jakarta.annot
 SCHEMATHESIS=4.32.5
 SHELLCHECK=0.11.0
 LEMMING=0.7.0      # a gNMI device
+HELM=4.2.0         # also goes into the image
 KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
-WITH_KUBERNETES='etcd=3.4.16 kubernetes-helm=4.2.0 crane=0.21.6 flux=2.8.8'
+WITH_KUBERNETES="etcd=3.4.16 kubernetes-helm=$HELM crane=0.21.6 flux=2.8.8"
 NETBOX=4.7.3
 OPENTOFU=1.11.5    # judges the Config Repo, with Debian's Ansible, Netplan, BIND and dnsmasq
 BUBBLEWRAP=0.11.1
@@ -184,6 +185,25 @@ install_kubernetes() {
     runs kubernetes "$tools/bin/kube-apiserver" --version
 }
 
+install_helm() {
+    need helm micromamba || return 1
+    logged micromamba create -y -p "$tools/helm" -c conda-forge "kubernetes-helm=$HELM" ||
+        { cannot helm "micromamba did not install it, see $log"; return 1; }
+    ln -sfn ../helm/bin/helm "$tools/bin/helm"
+    runs helm "$tools/bin/helm" version
+}
+
+# Unpacks the image. With it come bubblewrap, which runs the image, and systemd-analyze, which judges the unit.
+install_umoci() {
+    add_package umoci
+    add_package bwrap bubblewrap
+    add_package systemd-analyze systemd
+    hash umoci bwrap systemd-analyze 2> /dev/null ||
+        { cannot umoci "it, bubblewrap or systemd is not installed, and only root on a Debian system can add them, see $log"; return 1; }
+    ln -sfn "$(command -v umoci)" "$tools/bin/umoci"
+    runs umoci "$tools/bin/umoci" --version
+}
+
 # The programs that read the files of the Config Repo. Netplan runs in bubblewrap, so that it cannot reach the machine's udev or systemd.
 install_config-repo() {
     need config-repo micromamba || return 1
@@ -232,12 +252,12 @@ install_ruff() {
     runs ruff "$tools/bin/ruff" --version
 }
 
-# Installs the Debian package $1 if there is no program of that name and this user can.
+# Installs the Debian package $2, or $1, if there is no program $1 and this user can.
 add_package() {
     if ! command -v "$1" > /dev/null && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
         export DEBIAN_FRONTEND=noninteractive
         logged apt-get update
-        logged apt-get install -y --no-install-recommends "$1"
+        logged apt-get install -y --no-install-recommends "${2:-$1}"
     fi
 }
 
@@ -312,7 +332,8 @@ version_of() {
         shellcheck) echo $SHELLCHECK ;;
         prom-label-proxy) echo $LABEL_PROXY ;;
         ruff) echo $RUFF ;;
-        yanglint | chromium | prometheus) echo distribution ;;
+        helm) echo $HELM ;;
+        yanglint | chromium | prometheus | umoci) echo distribution ;;
     esac
 }
 
@@ -333,11 +354,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff"; exit 2 ;;
+        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

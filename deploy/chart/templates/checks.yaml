@@ -1,0 +1,22 @@
+{{- /* Refuses what the schema cannot. */ -}}
+{{- $own := include "trimtab.settings" . | fromYaml -}}
+{{- range $key, $_ := .Values.settings -}}
+  {{- if hasKey $own $key }}{{ fail (printf "settings.%s is set by the chart; see values.yaml for the value that changes it" $key) }}{{ end -}}
+{{- end -}}
+{{- if and (not .Values.oidc.issuer) (or .Values.oidc.clientSecret .Values.oidc.authoritiesSecret) -}}
+  {{- fail "oidc.issuer is missing, and the secrets of oidc need it" -}}
+{{- end -}}
+{{- if and (not .Values.opa.url) (or .Values.opa.tokenSecret .Values.opa.authoritiesSecret) -}}
+  {{- fail "opa.url is missing, and the secrets of opa need it" -}}
+{{- end -}}
+{{- if and (not .Values.backups.enabled) (or .Values.backups.restore .Values.backups.existingClaim) -}}
+  {{- fail "backups.restore and backups.existingClaim need backups.enabled" -}}
+{{- end -}}
+{{- if and .Values.backups.restore (not .Release.IsInstall) -}}
+  {{- fail "backups.restore is for a new installation only; upgrade with --set backups.restore=" -}}
+{{- end -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "trimtab.name" .) -}}
+  {{- if and (gt (int .spec.replicas) (int $.Values.nodes)) (not $.Values.cluster.membersRemoved) -}}
+    {{- fail "fewer nodes can lose the quorum; take them out with 'trimtab cluster remove' first, then set cluster.membersRemoved=true" -}}
+  {{- end -}}
+{{- end -}}
