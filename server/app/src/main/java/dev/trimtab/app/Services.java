@@ -22,6 +22,7 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
+import dev.trimtab.core.backup.ScheduledBackups;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
@@ -179,6 +180,8 @@ final class Services implements AutoCloseable {
                         BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false)));
         parts.keep(core.southbound()).start(standby.supervisor());
         parts.keep(core.workflows()).start(standby.supervisor(), config.data().resolve("workflows"));
+        config.backups()
+                .ifPresent(schedule -> supervise(new ScheduledBackups(schedule, core.backups(), targets, clock)));
     }
 
     private void supervise(Controller controller) {
