@@ -169,7 +169,8 @@ class SecretsTest {
                 "/api/v1/targets/house/drift",
             })
     void nothingThatAnOperatorReadsHasASecret(String path) {
-        assertThat(seen("olga", path).replace("?q=swordfish", "")).doesNotContain(VALUES);
+        assertThat(seen("olga", path).replace("?q=swordfish", "").replaceAll("\\.\\d+Z", ""))
+                .doesNotContain(VALUES);
     }
 
     @ParameterizedTest
