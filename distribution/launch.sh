@@ -43,8 +43,10 @@ choose() {
             program=$server_jar
             # Everybody waits for a collection of garbage. A server without memory ends, so that whoever watches it starts it again.
             options+=("@$distribution/server.options" -XX:MaxGCPauseMillis=20 -XX:+ExitOnOutOfMemoryError)
+            # A node of a cluster that restarts in Kubernetes keeps its name and gets another address.
+            options+=(-Dnetworkaddress.cache.ttl=5 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1)
             ;;
-        'restore '* | 'reset-password '* | '--version '*)
+        'cluster '* | 'restore '* | 'reset-password '* | '--version '*)
             program=$server_jar
             options+=("@$distribution/server.options" -Dtrimtab.log.level=WARN)
             ;;

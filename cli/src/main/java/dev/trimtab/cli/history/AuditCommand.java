@@ -55,7 +55,10 @@ public final class AuditCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output;
 
+    private final Terminal terminal;
+
     public AuditCommand(Terminal terminal) {
+        this.terminal = terminal;
         server = new ServerOptions(terminal);
         output = new OutputOptions(terminal);
     }
@@ -66,6 +69,9 @@ public final class AuditCommand implements Callable<Integer> {
             Map<String, String> filters = Map.of(
                     "user", user, "action", action, "outcome", outcome, "text", text, "since", since, "until", until);
             JsonNode list = new Pages(api, "/api/v1/audit", "events").newest(limit, filters);
+            list.path("unreachable")
+                    .forEach(node ->
+                            terminal.warn("the events of node " + Plain.of(node) + " are missing: it does not answer"));
             output.print(list, () -> table(list));
             return ExitCode.OK;
         }

@@ -14,6 +14,7 @@ public final class LocalCommands {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("demo", DemoCommand::new);
         commands.put("up", UpCommand::new);
+        commands.put("cluster", ClusterCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("reset-password", ResetPasswordCommand::new);
         commands.put(

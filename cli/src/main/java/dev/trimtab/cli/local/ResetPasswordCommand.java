@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reset-password",
         description = {
-            "Gives an administrator a new password, on the data of a stopped server.",
+            "Gives an administrator a new password, on the data of a stopped server, or in a running cluster.",
             "The user is made an administrator and enabled, or added."
         })
 final class ResetPasswordCommand implements Callable<Integer> {

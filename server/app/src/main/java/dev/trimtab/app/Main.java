@@ -7,9 +7,10 @@ import dev.trimtab.core.store.Breakdown;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The server's program: {@code trimtab up}, {@code restore}, {@code reset-password} and {@code --version} come here. */
+/** The server's program: {@code trimtab up}, {@code cluster}, {@code restore}, {@code reset-password} and {@code --version} come here. */
 public final class Main {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
@@ -25,8 +26,8 @@ public final class Main {
                 ? Optional.of(Path.of(arguments.getLast()))
                 : Optional.empty();
         List<String> words = file.isPresent() ? arguments.subList(0, option) : arguments;
-        Supplier<ServerConfig> config = () ->
-                ServerConfig.read(file, System.getenv(), warning -> System.err.println("trimtab: warning: " + warning));
+        Consumer<String> warn = warning -> System.err.println("trimtab: warning: " + warning);
+        Supplier<ServerConfig> config = () -> ServerConfig.read(file, System.getenv(), warn);
         String command = words.isEmpty() ? "" : words.getFirst();
         if (words.isEmpty()) {
             up(config);
@@ -34,6 +35,8 @@ public final class Main {
             System.out.println("Usage: java -jar trimtab-server.jar " + ARGUMENTS);
         } else if (words.equals(List.of("--version"))) {
             System.out.println(Versions.with(ModelLoader.builtIn()).text());
+        } else if (command.equals("cluster") && words.size() == 5) {
+            System.exit(ClusterCommand.run(words.subList(1, words.size()), file, warn));
         } else if (command.equals("restore") && words.size() == 2) {
             System.exit(Restore.run(Path.of(words.getLast()), config));
         } else if (command.equals("reset-password")

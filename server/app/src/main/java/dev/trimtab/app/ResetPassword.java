@@ -1,10 +1,14 @@
 package dev.trimtab.app;
 
 import dev.trimtab.app.audit.AuditLog;
+import dev.trimtab.app.cluster.NodeClient;
+import dev.trimtab.app.cluster.NodeCommand;
 import dev.trimtab.app.identity.FirstAccounts;
 import dev.trimtab.app.identity.LostPassword;
 import dev.trimtab.app.raft.RaftConfigStore;
 import dev.trimtab.app.raft.RaftSettings;
+import dev.trimtab.app.start.ClusterSettings;
+import dev.trimtab.app.start.ClusterTls;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
 import dev.trimtab.core.audit.AuditEvent;
@@ -15,7 +19,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** {@code trimtab reset-password}: a new password for an administrator, on the data folder of a server that does not run. */
+/** {@code trimtab reset-password}: a new password for an administrator, on the data folder of a single node that does not run, or through a running node of a cluster. */
 final class ResetPassword {
     private static final Duration START_MAX = Duration.ofSeconds(60);
 
@@ -25,12 +29,26 @@ final class ResetPassword {
     static int run(String user, Supplier<ServerConfig> settings) {
         try {
             ServerConfig config = settings.get();
-            System.out.println("trimtab: user " + user + " has the password " + replace(config, user)
-                    + " ; it is shown this once, and kept as a hash only");
+            String said = config.cluster().isPresent()
+                    ? atCluster(config.cluster().get(), user)
+                    : FirstAccounts.announcement(user, replace(config, user));
+            System.out.println("trimtab: " + said);
             return 0;
         } catch (IOException | RuntimeException e) {
             System.err.println("trimtab: no password was changed: " + e.getMessage());
             return 1;
+        }
+    }
+
+    private static String atCluster(ClusterSettings cluster, String user) {
+        try (var client = new NodeClient(new ClusterTls(cluster.tls()))) {
+            return client.send(
+                            cluster.address(),
+                            new NodeCommand.ResetPassword(user),
+                            NodeCommand.Done.class,
+                            NodeClient.SLOW)
+                    .lines()
+                    .getFirst();
         }
     }
 

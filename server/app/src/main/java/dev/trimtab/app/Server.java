@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.app.cluster.status.ClusterStatus;
 import dev.trimtab.app.gnmi.GnmiServer;
 import dev.trimtab.app.identity.FirstAccounts;
 import dev.trimtab.app.raft.RaftConfigStore;
@@ -18,9 +19,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One server: store, {@link Standby}, {@link Services} and edges, started in this order and stopped in the reverse. */
+/** One server: store, {@link Standby}, {@link Services} and edges, started in this order and stopped in the reverse. Or a {@link ClusterNode}. */
 public final class Server implements AutoCloseable {
-    private static final Duration START_MAX = Duration.ofSeconds(60);
+    static final Duration START_MAX = Duration.ofSeconds(60);
     /** Noted with the mastership of each target. */
     private static final String NAME = "server-1";
 
@@ -33,14 +34,25 @@ public final class Server implements AutoCloseable {
 
     private void open(ServerConfig config, Consumer<String> say) throws IOException {
         Path data = dataFolder(config.data());
+        if (config.cluster().isPresent()) {
+            var node = new ClusterNode(config, config.cluster().get(), parts, say);
+            failure = node.failure();
+            gnmiPort = node.gnmiPort();
+            restPort = node.restPort();
+        } else {
+            openSingleNode(config, data, say);
+        }
+    }
+
+    private void openSingleNode(ServerConfig config, Path data, Consumer<String> say) throws IOException {
         Clock clock = Clock.systemUTC();
         Loading loading = parts.keep(new Loading(config, clock));
         RaftConfigStore store = openStore(config, data, say);
         Standby standby = parts.keep(new Standby(config, loading, store, clock));
         failure = store.failure();
         var _ = failure.thenRun(standby.supervisor()::markDown);
-        Edges edges = parts.keep(new Services(config, standby, RequestMemory.ofHeap(), NAME, say))
-                .edges();
+        var host = new Services.Host(NAME, RequestMemory.ofHeap(), () -> ClusterStatus.SINGLE_NODE, say);
+        Edges edges = parts.keep(new Services(config, standby, host)).edges();
         standby.startControllers();
         gnmiPort = parts.keep(GnmiServer.start(config, edges)).port();
         restPort = parts.keep(RestServer.start(config, edges)).port();
@@ -53,9 +65,7 @@ public final class Server implements AutoCloseable {
         DataKey key = isNew ? config.dataKey().readOrMake() : config.dataKey().read();
         RaftConfigStore store = parts.keep(RaftConfigStore.open(RaftSettings.singleNode(data, key)
                 .withTimeouts(START_MAX, config.limits().commitTimeout())));
-        FirstAccounts.ensure(store)
-                .ifPresent(password -> say.accept("user admin has the password " + password
-                        + " ; it is shown this once, and kept as a hash only"));
+        FirstAccounts.ensure(store).ifPresent(password -> say.accept(FirstAccounts.announcement("admin", password)));
         if (isNew) {
             say.accept(config.dataKey().advice());
         }

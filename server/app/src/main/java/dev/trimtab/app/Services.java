@@ -6,6 +6,7 @@ import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.ci.CredentialFiles;
 import dev.trimtab.app.ci.EndpointProbe;
 import dev.trimtab.app.ci.SourceCheck;
+import dev.trimtab.app.cluster.status.ClusterStatus;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.CredentialVerifier;
 import dev.trimtab.app.identity.Identities;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** What only the leader runs, on top of its {@link Standby}: the services that answer requests, and the controllers that act. */
 final class Services implements AutoCloseable {
@@ -65,21 +67,23 @@ final class Services implements AutoCloseable {
     private final Edges edges;
 
     /**
-     * Returns when they run.
+     * What the process gives to each set of services that it starts.
      *
      * @param name of this node, noted with the mastership of each target
      * @param say gets the sentences that the operator must see
      */
-    Services(ServerConfig config, Standby standby, RequestMemory memory, String name, Consumer<String> say)
-            throws IOException {
+    record Host(String name, RequestMemory memory, Supplier<ClusterStatus> cluster, Consumer<String> say) {}
+
+    /** Returns when they run. */
+    Services(ServerConfig config, Standby standby, Host node) throws IOException {
         this.config = config;
         this.standby = standby;
         this.targets = standby.loading().targets();
         this.report = new ModelReport(standby.loading().models(), targets, clock);
         try {
             standby.lead();
-            this.edges = startServices(memory, name);
-            startControllers(edges, say);
+            this.edges = startServices(node);
+            startControllers(edges, node.say());
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
@@ -91,7 +95,7 @@ final class Services implements AutoCloseable {
         return edges;
     }
 
-    private Edges startServices(RequestMemory memory, String name) {
+    private Edges startServices(Host node) {
         RaftConfigStore store = standby.store();
         Models models = standby.loading().models();
         Authorizer authorizer = standby.loading().authorizer();
@@ -113,7 +117,7 @@ final class Services implements AutoCloseable {
                 new AdapterHost.Services(models, targets, store, store.generation(), config.credentials())));
         var connector = new GnmiConnector(config.credentials(), config.limits().messageBytesMax(), host);
         var southbound = new Southbound(
-                store, targets, connector, clock, name, config.limits().reportedLeavesMax());
+                store, targets, connector, clock, node.name(), config.limits().reportedLeavesMax());
         standby.handOver(southbound);
         plugins.start(report);
 
@@ -155,8 +159,9 @@ final class Services implements AutoCloseable {
                 identities,
                 oidc.map(OpenIdConnect::signIns),
                 audit,
-                memory,
-                standby.supervisor());
+                node.memory(),
+                standby.supervisor(),
+                node.cluster());
     }
 
     /** The functions of workflows that are written outside their engine. */

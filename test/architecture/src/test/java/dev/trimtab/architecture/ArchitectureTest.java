@@ -46,12 +46,12 @@ class ArchitectureTest {
             .resideInAnyPackage("io.grpc..", "io.netty..", "io.atomix..", "io.javalin..", "dev.trimtab.proto..");
 
     @ArchTest
-    static final ArchRule ONLY_THE_RAFT_PACKAGE_SEES_ATOMIX = noClasses()
+    static final ArchRule ONLY_THE_RAFT_PACKAGE_SEES_ATOMIX_AND_RATIS = noClasses()
             .that()
             .resideOutsideOfPackage("dev.trimtab.app.raft")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.atomix..");
+            .resideInAnyPackage("io.atomix..", "org.apache.ratis..");
 
     @ArchTest
     static final ArchRule GNMI_MESSAGES_STOP_AT_THE_CODEC_AND_THE_EDGES = classes()

@@ -206,7 +206,7 @@ final class AuditFiles implements AutoCloseable {
         return newestFirst(folder);
     }
 
-    private static List<Path> newestFirst(Path folder) throws IOException {
+    static List<Path> newestFirst(Path folder) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
             return all.filter(file -> String.valueOf(file.getFileName()).matches("audit-\\d{19}\\.jsonl"))
                     .sorted(Comparator.reverseOrder())

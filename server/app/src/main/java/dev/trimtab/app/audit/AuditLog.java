@@ -32,6 +32,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +66,7 @@ public final class AuditLog implements Audit, AutoCloseable {
             Thread.ofPlatform().daemon().name("trimtab-audit").factory());
 
     private @Nullable ConfigStore store;
+    private volatile @Nullable Function<AuditQuery, Page> ofCluster;
     private OwnTerms own = OwnTerms.ALL;
 
     /** Null until it is read, and after a write has failed. */
@@ -81,8 +83,13 @@ public final class AuditLog implements Audit, AutoCloseable {
      * Some events, the newest first, each as it was written.
      *
      * @param next the {@code before} of the next page; empty on the last
+     * @param unreachable the nodes of a cluster whose events are missing
      */
-    public record Page(List<JsonNode> events, OptionalLong next) {}
+    public record Page(List<JsonNode> events, OptionalLong next, List<String> unreachable) {
+        Page(List<JsonNode> events, OptionalLong next) {
+            this(events, next, List.of());
+        }
+    }
 
     private AuditLog(java.nio.file.Path folder, AuditSettings settings, Authorizer authorizer, InstantSource clock)
             throws IOException {
@@ -122,6 +129,11 @@ public final class AuditLog implements Audit, AutoCloseable {
         } catch (RuntimeException e) { // the server starts all the same, and the controller retries
             log.atError().setCause(e).log("the audit log cannot be completed from the transactions");
         }
+    }
+
+    /** Makes {@link #page} search the audit logs of all nodes of a cluster. */
+    public void searchAllNodesWith(Function<AuditQuery, Page> search) {
+        ofCluster = search;
     }
 
     /** The periodic work, to be started after {@link #follow}. */
@@ -245,6 +257,10 @@ public final class AuditLog implements Audit, AutoCloseable {
             throw new Failure.Denied(principal.subject() + " may not read the audit record").asException();
         }
         writeAll();
+        Function<AuditQuery, Page> allNodes = ofCluster;
+        if (allNodes != null) {
+            return allNodes.apply(query);
+        }
         try {
             return new AuditSearch(query).page(files.newestFirst());
         } catch (IOException e) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** Looks through the files for the newest events that somebody asks for. */
 record AuditSearch(AuditQuery query) {
@@ -45,17 +46,23 @@ record AuditSearch(AuditQuery query) {
     /** Up to {@code limit} events of a file, the newest first. */
     private List<JsonNode> newest(Path file, int limit) throws IOException {
         Deque<JsonNode> newest = new ArrayDeque<>();
+        forEachMatch(file, event -> {
+            newest.addFirst(event);
+            if (newest.size() > limit) {
+                newest.removeLast();
+            }
+        });
+        return List.copyOf(newest);
+    }
+
+    void forEachMatch(Path file, Consumer<JsonNode> found) throws IOException {
         // This reader does not fail at bytes that are no text.
         try (var lines =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                AuditLine.event(line).filter(this::matches).ifPresent(newest::addFirst);
-                if (newest.size() > limit) {
-                    newest.removeLast();
-                }
+                AuditLine.event(line).filter(this::matches).ifPresent(found);
             }
         }
-        return List.copyOf(newest);
     }
 
     private boolean matches(JsonNode event) {

@@ -4,20 +4,13 @@ import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import io.grpc.Contexts;
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.security.cert.X509Certificate;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiFunction;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 
 /**
  * Asks of every RPC who sent it; two RPCs of one connection are judged separately.
@@ -44,14 +37,15 @@ final class AuthInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Origin origin = origin(call);
+        Sender sender = Sender.of(call);
+        var origin = new Origin("gnmi", sender.address());
         if (call.getMethodDescriptor().getFullMethodName().equals(AdminService.LOGIN)) {
             return Contexts.interceptCall(Caller.isAnonymous(origin), call, headers, next);
         }
         Credentials credentials;
         Principal principal;
         try {
-            credentials = credentials(call, headers);
+            credentials = credentials(sender, headers);
             principal = authenticator.apply(credentials, origin);
         } catch (RuntimeException e) {
             StatusRuntimeException refusal = GnmiFailures.ofRead(e);
@@ -63,31 +57,16 @@ final class AuthInterceptor implements ServerInterceptor {
                 Caller.is(principal, () -> authenticator.apply(credentials, origin)), call, headers, next);
     }
 
-    private static Origin origin(ServerCall<?, ?> call) {
-        SocketAddress client = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        return new Origin(
-                "gnmi", client instanceof InetSocketAddress at ? at.getAddress().getHostAddress() : "");
-    }
-
-    private static Credentials credentials(ServerCall<?, ?> call, Metadata headers) {
+    private static Credentials credentials(Sender sender, Metadata headers) {
         String authorization = headers.get(AUTHORIZATION);
         String user = headers.get(USERNAME);
         if (authorization == null && user != null) {
             return new Credentials.Basic(user, Objects.requireNonNullElse(headers.get(PASSWORD), ""));
         }
         return authorization == null
-                ? certificate(call).orElseGet(Credentials.None::new)
+                ? sender.certificate()
+                        .<Credentials>map(Credentials.Certificate::new)
+                        .orElseGet(Credentials.None::new)
                 : Credentials.ofAuthorization(authorization);
-    }
-
-    private static Optional<Credentials> certificate(ServerCall<?, ?> call) {
-        SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        try {
-            return session != null && session.getPeerCertificates()[0] instanceof X509Certificate first
-                    ? Optional.of(new Credentials.Certificate(first))
-                    : Optional.empty();
-        } catch (SSLPeerUnverifiedException _) {
-            return Optional.empty(); // the client has shown none
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.app.gnmi;
 
+import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.read.ReadService;
@@ -14,4 +15,9 @@ record GnmiServices(
         TransactionService transactions,
         Southbound southbound,
         RequestMemory memory,
-        Supervisor supervisor) {}
+        Supervisor supervisor) {
+    static GnmiServices of(Edges core) {
+        return new GnmiServices(
+                core.models(), core.reads(), core.transactions(), core.southbound(), core.memory(), core.supervisor());
+    }
+}

@@ -2,6 +2,7 @@ package dev.trimtab.app.gnmi;
 
 import dev.trimtab.app.start.PemTls;
 import dev.trimtab.app.start.TlsFiles;
+import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.TlsServerCredentials.ClientAuth;
@@ -27,6 +28,11 @@ final class ServerTls implements AutoCloseable {
     /** @param pause between two looks at the server's own certificate and key */
     ServerTls(Duration pause) {
         this.pause = pause;
+    }
+
+    ServerCredentials credentials(GnmiSettings settings) throws IOException {
+        GnmiSettings.Tls files = settings.tls();
+        return files == null ? InsecureServerCredentials.create() : credentials(files);
     }
 
     ServerCredentials credentials(GnmiSettings.Tls files) throws IOException {

@@ -10,6 +10,11 @@ import java.util.Set;
 public final class FirstAccounts {
     private FirstAccounts() {}
 
+    /** The sentence that shows a new password to the operator. */
+    public static String announcement(String user, String password) {
+        return "user " + user + " has the password " + password + " ; it is shown this once, and kept as a hash only";
+    }
+
     /**
      * Makes the user {@code admin} where there is nobody.
      *

@@ -44,6 +44,7 @@ public final class RaftMember implements AutoCloseable {
     public static final long LAG_MAX = 1000;
 
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(10);
 
     private final Membership membership;
@@ -261,6 +262,25 @@ public final class RaftMember implements AutoCloseable {
                         RaftPeerId.valueOf(to),
                         timeout.toMillis())),
                 timeout.multipliedBy(2));
+    }
+
+    /** Gives up the leadership, if it has it, and leaves the next election to the others. */
+    public void stepDown() {
+        try {
+            if (info.isLeader() && peers().size() > 1) {
+                await(
+                        server.transferLeadershipAsync(new TransferLeadershipRequest(
+                                client,
+                                server.getId(),
+                                group,
+                                calls.incrementAndGet(),
+                                null,
+                                STEP_DOWN_TIMEOUT.toMillis())),
+                        STEP_DOWN_TIMEOUT);
+            }
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("this node could not step down");
+        }
     }
 
     private static void await(CompletableFuture<RaftClientReply> request, Duration timeout) throws IOException {

@@ -5,6 +5,8 @@ import dev.trimtab.app.start.ClusterTls;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -22,6 +24,13 @@ final class RatisOptions {
     static final SizeInBytes ENTRY_BYTES_MAX = SizeInBytes.valueOf("1MB");
 
     private static final int SEGMENT_BYTES_MAX = 8 << 20;
+
+    /** Held, or its level would be forgotten. The gRPC inside Ratis logs past SLF4J. */
+    private static final Logger TRANSPORT = Logger.getLogger("org.apache.ratis.thirdparty");
+
+    static {
+        TRANSPORT.setLevel(Level.SEVERE);
+    }
 
     private RatisOptions() {}
 

@@ -75,14 +75,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
-import org.eclipse.jetty.http.UriCompliance;
-import org.eclipse.jetty.http.UriCompliance.Violation;
-import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.SecureRequestCustomizer;
-import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.LocalConnector;
 
 /**
  * Serves REST; each request has a virtual thread of its own.
@@ -101,9 +94,11 @@ public final class RestServer implements AutoCloseable {
     private final Fingerprints fingerprints;
     private final Map<String, Set<HandlerType>> resources = new TreeMap<>();
     private final Optional<HttpsCertificate> certificate;
+    private final boolean hasPort;
     private final Javalin javalin;
 
-    private RestServer(RestSettings settings, RestServices services) {
+    private RestServer(RestSettings settings, RestServices services, boolean hasPort) {
+        this.hasPort = hasPort;
         this.settings = settings;
         this.services = services;
         this.json = new TransactionJson(services.backends());
@@ -111,7 +106,7 @@ public final class RestServer implements AutoCloseable {
         this.configurations = new Configurations(services);
         this.pages = new ListPages(new ListService(services.reads()));
         this.fingerprints = new Fingerprints(services.identities().keyedHash());
-        this.certificate = settings.tls().map(HttpsCertificate::new);
+        this.certificate = settings.tls().filter(_ -> hasPort).map(HttpsCertificate::new);
         this.javalin = Javalin.create(this::configure);
     }
 
@@ -125,7 +120,7 @@ public final class RestServer implements AutoCloseable {
     }
 
     static RestServer start(RestSettings settings, RestServices services) {
-        var server = new RestServer(settings, services);
+        var server = new RestServer(settings, services, true);
         try {
             server.javalin.start();
             server.certificate.ifPresent(HttpsCertificate::start);
@@ -133,6 +128,17 @@ public final class RestServer implements AutoCloseable {
             throw StartException.cannotListen("REST", settings.host(), settings.port(), e);
         }
         return server;
+    }
+
+    /** The same for a {@link RestFront}, which has the ports and hands requests to {@link #handler}. */
+    static RestServer startWithoutPort(RestSettings settings, RestServices services) {
+        var server = new RestServer(settings, services, false);
+        server.javalin.start();
+        return server;
+    }
+
+    org.eclipse.jetty.server.Handler handler() {
+        return javalin.jettyServer().server().getHandler();
     }
 
     /** The port it listens at, once started. */
@@ -155,26 +161,14 @@ public final class RestServer implements AutoCloseable {
         config.contextResolver.ip = ctx -> settings.http()
                 .proxies()
                 .sender(ctx.req().getRemoteAddr(), Collections.list(ctx.req().getHeaders("X-Forwarded-For")));
-        config.jetty.host = settings.host();
-        config.jetty.port = settings.port();
-        config.jetty.modifyHttpConfiguration(RestServer::allowAnyKey);
+        config.jetty.modifyHttpConfiguration(RestConnectors::configure);
         config.jetty.modifyServletContextHandler(
                 context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
         config.jetty.modifyServletContextHandler(context ->
                 context.addFilter(new BodyMemory(services.memory()), "/*", EnumSet.of(DispatcherType.REQUEST)));
         config.jetty.modifyServer(server -> server.setErrorHandler(new JettyProblems()));
-        certificate.ifPresent(tls -> config.jetty.addConnector((server, http) -> {
-            http.addCustomizer(new SecureRequestCustomizer(false));
-            var connector = new ServerConnector(
-                    server,
-                    tls.jetty(),
-                    new ALPNServerConnectionFactory(),
-                    new HTTP2ServerConnectionFactory(http),
-                    new HttpConnectionFactory(http));
-            connector.setHost(settings.host());
-            connector.setPort(settings.port());
-            return connector;
-        }));
+        config.jetty.addConnector((server, http) ->
+                hasPort ? RestConnectors.forClients(server, http, settings, certificate) : new LocalConnector(server));
         Problems.register(config.routes);
         var origins = new Origins(settings.http().origins());
         config.routes.before(origins::allowTrusted);
@@ -183,21 +177,6 @@ public final class RestServer implements AutoCloseable {
 
     private static CompressionStrategy compression(int level) {
         return level == 0 ? CompressionStrategy.NONE : new CompressionStrategy(null, new Gzip(level), null);
-    }
-
-    /**
-     * Lets percent-encoded slashes, dots and the like through, which are part of keys here. Jetty refuses them because whoever
-     * decodes twice is misled; here the URL is split first and decoded once, see {@link dev.trimtab.app.rest.http.Urls}.
-     */
-    private static void allowAnyKey(HttpConfiguration http) {
-        http.setSendServerVersion(false);
-        http.setUriCompliance(UriCompliance.from(EnumSet.of(
-                Violation.AMBIGUOUS_PATH_SEPARATOR,
-                Violation.AMBIGUOUS_PATH_ENCODING,
-                Violation.AMBIGUOUS_PATH_SEGMENT,
-                Violation.AMBIGUOUS_PATH_PARAMETER,
-                Violation.AMBIGUOUS_EMPTY_SEGMENT,
-                Violation.SUSPICIOUS_PATH_CHARACTERS)));
     }
 
     private void routes(ResourceRoutes routes, Origins origins) {
@@ -270,6 +249,8 @@ public final class RestServer implements AutoCloseable {
         routes.get("/api/v1/version", session.known(new VersionResource(services.models())::get));
         var controllers = new ControllerResource(services.supervisor(), services.authorizer());
         routes.get("/api/v1/controllers", session.guarded(AuditEvent.Action.READ, controllers::list));
+        var cluster = new ClusterResource(services.cluster(), services.authorizer());
+        routes.get("/api/v1/cluster", session.guarded(AuditEvent.Action.READ, cluster::get));
         routes.get("/api/v1/audit", session.known(new AuditResource(services.audit())::list));
         routes.get("/api/v1/targets/{target}/accounting", session.known(new AccountingResource(services)::get));
         var drift = new DriftResource(services, changes, settings);

@@ -48,8 +48,22 @@ public record ClusterSettings(
         join = List.copyOf(join);
     }
 
-    /** The certificates, which {@code trimtab cluster} needs also where no node runs. */
-    static Optional<Certificates> certificates(ServerConfig.Settings settings) {
+    /** What {@code trimtab cluster} needs, also where no node runs. */
+    public record Client(Certificates tls, Optional<NodeAddress> node) {}
+
+    static Client client(ServerConfig.Settings settings) {
+        return new Client(
+                certificates(settings).orElseThrow(ClusterSettings::withoutTls),
+                Optional.ofNullable(settings.optional("cluster-address"))
+                        .map(text -> address("cluster-address", text)));
+    }
+
+    private static StartException withoutTls() {
+        return new StartException(
+                "nodes of a cluster talk with mutual TLS: set cluster-certificate, cluster-key and cluster-authorities");
+    }
+
+    private static Optional<Certificates> certificates(ServerConfig.Settings settings) {
         Optional<Path> certificate = settings.file("cluster-certificate");
         Optional<Path> key = settings.file("cluster-key");
         Optional<Path> authorities = settings.file("cluster-authorities");
@@ -89,8 +103,7 @@ public record ClusterSettings(
                 address,
                 listen == null ? address.bareHost() : listen,
                 name(name),
-                tls.orElseThrow(() -> new StartException("nodes of a cluster talk with mutual TLS: set"
-                        + " cluster-certificate, cluster-key and cluster-authorities")),
+                tls.orElseThrow(ClusterSettings::withoutTls),
                 join == null ? List.of() : addresses(join),
                 Duration.ofMillis(election),
                 (long) snapshot << 10,

@@ -24,6 +24,13 @@ public record DataKeyFile(Path path) {
                                         + " is missing, and without it nobody can read the data: put it back, or name it with the setting data-key"));
     }
 
+    /** Reads the key of a cluster. A node never makes one: all must have the same. */
+    public DataKey readShared() {
+        return find().orElseThrow(() -> new StartException("the key file " + path
+                + " is missing, and all nodes of a cluster need the same: copy it here, or for a new cluster make one with"
+                + " 'openssl rand -base64 32'"));
+    }
+
     /** Makes a key for new data; one that is there already is used. */
     public DataKey readOrMake() {
         return find().orElseGet(this::make);

@@ -1,6 +1,7 @@
 package dev.trimtab.app.start;
 
 import dev.trimtab.app.audit.AuditLog;
+import dev.trimtab.app.cluster.status.ClusterStatus;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.core.authz.Authorizer;
@@ -17,6 +18,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What every edge calls; the edges share nothing else. */
 public record Edges(
@@ -36,4 +38,5 @@ public record Edges(
         Optional<SignIns> signIns,
         AuditLog audit,
         RequestMemory memory,
-        Supervisor supervisor) {}
+        Supervisor supervisor,
+        Supplier<ClusterStatus> cluster) {}

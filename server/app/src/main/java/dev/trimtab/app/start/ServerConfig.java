@@ -142,16 +142,8 @@ public record ServerConfig(
      * @throws StartException in one sentence, for a file that cannot be read, an unknown setting in it, or a wrong value
      */
     public static ServerConfig read(Optional<Path> file, Map<String, String> environment, Consumer<String> warn) {
-        Map<String, String> values = new TreeMap<>();
-        file.ifPresent(path -> values.putAll(SettingsFile.read(path, warn)));
         Map<String, String> variables = SettingsVariables.read(environment, keys(), warn);
-        variables.forEach((key, value) -> {
-            @Nullable String ofFile = values.put(key, value);
-            if (ofFile != null && !ofFile.equals(value)) {
-                warn.accept("variable " + SettingsVariables.name(key) + " overrides setting " + key + " of "
-                        + file.orElseThrow());
-            }
-        });
+        Map<String, String> values = merged(file, variables, warn);
         Path current = Path.of("").toAbsolutePath();
         if (!Files.isWritable(current)) {
             values.putAll(UserFolders.insteadOf(current, values.keySet(), environment, warn));
@@ -166,6 +158,27 @@ public record ServerConfig(
                     .collect(Collectors.joining());
             throw new StartException(message + origins, e);
         }
+    }
+
+    private static Map<String, String> merged(
+            Optional<Path> file, Map<String, String> variables, Consumer<String> warn) {
+        Map<String, String> values = new TreeMap<>();
+        file.ifPresent(path -> values.putAll(SettingsFile.read(path, warn)));
+        variables.forEach((key, value) -> {
+            @Nullable String ofFile = values.put(key, value);
+            if (ofFile != null && !ofFile.equals(value)) {
+                warn.accept("variable " + SettingsVariables.name(key) + " overrides setting " + key + " of "
+                        + file.orElseThrow());
+            }
+        });
+        return values;
+    }
+
+    /** As {@link #read}, but only the settings that {@code trimtab cluster} needs. */
+    public static ClusterSettings.Client readClusterClient(
+            Optional<Path> file, Map<String, String> environment, Consumer<String> warn) {
+        return ClusterSettings.client(
+                new Settings(merged(file, SettingsVariables.read(environment, keys(), warn), warn)));
     }
 
     /** The keys of all settings. */

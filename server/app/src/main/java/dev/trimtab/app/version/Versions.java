@@ -27,10 +27,15 @@ public record Versions(String server, int dataFormat, List<Part> models, List<Pa
     /** A model or an adapter. */
     public record Part(String name, String version) {}
 
+    /** The version of this program. */
+    public static String release() {
+        return BUILD.getProperty("server");
+    }
+
     /** The versions of this program, with these models. */
     public static Versions with(Collection<ModelId> models) {
         return new Versions(
-                BUILD.getProperty("server"),
+                release(),
                 DATA_FORMAT,
                 models.stream()
                         .map(id -> new Part(id.name(), id.version()))

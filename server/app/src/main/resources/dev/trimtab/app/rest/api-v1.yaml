@@ -1685,6 +1685,7 @@ paths:
                 properties:
                   events: {type: array, items: {$ref: '#/components/schemas/AuditEvent'}}
                   next: {type: integer, format: int64, description: The `before` of the next page; left out on the last.}
+                  unreachable: {type: array, items: {type: string}, description: 'The nodes of a cluster that do not answer, and whose events are missing.'}
         '403': {$ref: '#/components/responses/Denied'}
   /api/v1/backup:
     get:
@@ -1791,6 +1792,44 @@ paths:
       <<: *health
       operationId: getLive
       summary: Ask whether the process lives
+  /api/v1/cluster:
+    get:
+      operationId: getCluster
+      tags: [health]
+      summary: Show the nodes of the cluster
+      description: For administrators. It needs a leader; `trimtab cluster status` does not.
+      responses:
+        <<: *read
+        '200':
+          description: A single node has an empty `cluster` and no `nodes`.
+          content:
+            application/json:
+              schema:
+                title: ClusterStatus
+                type: object
+                required: [cluster, leader, version, quorum, may-fail, nodes]
+                properties:
+                  cluster: {type: string, description: Its id.}
+                  leader: {type: string, description: The name of the member that leads.}
+                  version: {type: integer, description: The cluster version in which it writes.}
+                  quorum: {type: integer, description: How many members a majority is.}
+                  may-fail: {type: integer, description: How many more members may fail before the cluster stops.}
+                  nodes:
+                    type: array
+                    items:
+                      title: ClusterNode
+                      type: object
+                      required: [name, address, role, ready, term, transaction, release, version, problem]
+                      properties:
+                        name: {type: string}
+                        address: {type: string}
+                        role: {type: string, enum: [leader, follower, joining, waiting, removed, unreachable]}
+                        ready: {type: boolean, description: Whether it knows the leader and has applied the log.}
+                        term: {type: integer, format: int64, description: Its Raft term.}
+                        transaction: {type: integer, format: int64, description: The newest one that it has.}
+                        release: {type: string}
+                        version: {type: integer, description: The newest cluster version that it knows.}
+                        problem: {type: string, description: Empty if it has none.}
   /api/v1/controllers:
     get:
       operationId: listControllers
@@ -1925,6 +1964,7 @@ components:
       required: [number, time, user, method, edge, address, action, outcome, what, count, previous, hash]
       properties:
         number: {type: integer, format: int64, minimum: 1}
+        node: {type: string, description: 'In a cluster, the member whose audit log has it. Each has numbers and hashes of its own.'}
         time: {type: string, format: date-time}
         user: {type: string, description: Empty for somebody whom the server does not know.}
         method: {type: string, description: 'How they proved it, such as password.'}

@@ -199,6 +199,7 @@ final class RefusalsTest {
         "GET,    /openapi,                                         200, 200",
         "GET,    /openapi/aether/v2.1.x.json,                      200, 200",
         "GET,    /openapi/aether/v2.1.x.yaml,                      200, 200",
+        "GET,    /api/v1/cluster,                                  403, 403",
         "GET,    /api/v1/controllers,                              403, 403",
         "GET,    /openapi/api/v1.json,                             200, 200",
         "GET,    /openapi/aether/absent.json,                      404, 404",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.audit.AuditSettings;
+import dev.trimtab.app.cluster.status.ClusterStatus;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.identity.Identities;
@@ -172,7 +173,8 @@ final class RestFixture implements AutoCloseable {
                 new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
                 new AnsweringBackends(),
                 memory,
-                supervisor);
+                supervisor,
+                () -> ClusterStatus.SINGLE_NODE);
         var settings = new RestSettings(
                 "127.0.0.1",
                 0,

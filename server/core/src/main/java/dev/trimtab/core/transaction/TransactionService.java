@@ -157,6 +157,11 @@ public final class TransactionService implements AutoCloseable {
         queue.start();
     }
 
+    /** Waits until the trees have what the log has now; fails with {@code Unavailable} if they do not advance. */
+    public void awaitLog() {
+        committer.awaitLog();
+    }
+
     /**
      * Waits until the trees have all of the log; commands may come from then on. Called once, on the leader.
      *
@@ -166,7 +171,7 @@ public final class TransactionService implements AutoCloseable {
     public long lead() {
         long term = store.acquire("proposals", "transaction service");
         committer.begin(term);
-        committer.awaitLog();
+        awaitLog();
         DenyCheck.warn(models, targets);
         return term;
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.app.rest.http;
 
+import dev.trimtab.engine.failure.Failure;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -18,6 +19,18 @@ public final class JettyProblems extends ErrorHandler {
         byte[] body = body(response.getStatus(), reason, request.getHttpURI().getPath());
         response.write(true, ByteBuffer.wrap(body), callback);
         return true;
+    }
+
+    /** Answers with a failure where no resource has got the request. */
+    public static void write(Failure failure, Request request, Response response, Callback callback) {
+        Problem problem = Problems.of(failure);
+        response.setStatus(problem.status());
+        response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.CONTENT_TYPE);
+        problem.retryAfter().ifPresent(wait -> response.getHeaders().put(HttpHeader.RETRY_AFTER, wait.toSeconds()));
+        response.write(
+                true,
+                ByteBuffer.wrap(Json.bytes(problem.body(request.getHttpURI().getPath()))),
+                callback);
     }
 
     private static byte[] body(int status, @Nullable Object reason, @Nullable String path) {

@@ -1,6 +1,7 @@
 package dev.trimtab.app.rest.http;
 
 import dev.trimtab.app.audit.AuditLog;
+import dev.trimtab.app.cluster.status.ClusterStatus;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.app.start.Edges;
@@ -20,6 +21,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What the handlers call. */
 public record RestServices(
@@ -39,7 +41,8 @@ public record RestServices(
         Backups backups,
         Backends backends,
         RequestMemory memory,
-        Supervisor supervisor) {
+        Supervisor supervisor,
+        Supplier<ClusterStatus> cluster) {
 
     public static RestServices of(Edges core) {
         return new RestServices(
@@ -59,7 +62,8 @@ public record RestServices(
                 core.backups(),
                 core.southbound(),
                 core.memory(),
-                core.supervisor());
+                core.supervisor(),
+                core.cluster());
     }
 
     public BackendService backendService() {

@@ -35,6 +35,9 @@ public record AuditResource(AuditLog audit) {
         ObjectNode body = Json.object();
         body.putArray("events").addAll(page.events());
         page.next().ifPresent(next -> body.put("next", next));
+        if (!page.unreachable().isEmpty()) {
+            page.unreachable().forEach(body.putArray("unreachable")::add);
+        }
         SessionResource.answer(ctx, body);
     }
 

@@ -1,0 +1,92 @@
+package dev.trimtab.app;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.trimtab.app.cluster.ClusterException;
+import dev.trimtab.app.cluster.NodeClient;
+import dev.trimtab.app.cluster.NodeCommand;
+import dev.trimtab.app.cluster.status.ClusterStatus;
+import dev.trimtab.app.cluster.status.StatusText;
+import dev.trimtab.app.start.ClusterSettings;
+import dev.trimtab.app.start.ClusterTls;
+import dev.trimtab.app.start.NodeAddress;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.app.start.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** {@code trimtab cluster}: sends one command to a node, with the cluster's certificate, and prints the answer. */
+final class ClusterCommand {
+    private static final Duration RETRY = Duration.ofMillis(500);
+
+    private final NodeClient client;
+    private final NodeAddress node;
+    private final long deadline;
+
+    private ClusterCommand(NodeClient client, NodeAddress node, Duration wait) {
+        this.client = client;
+        this.node = node;
+        this.deadline = System.nanoTime() + wait.toNanos();
+    }
+
+    /**
+     * Gives the exit code.
+     *
+     * @param words the command, the node's address or an empty text, the seconds to wait for it, and the command's one argument
+     */
+    static int run(List<String> words, Optional<Path> file, Consumer<String> warn) {
+        try {
+            ClusterSettings.Client settings = ServerConfig.readClusterClient(file, System.getenv(), warn);
+            NodeAddress node = words.get(1).isEmpty()
+                    ? settings.node()
+                            .orElseThrow(() -> new StartException(
+                                    "name a node with --node HOST:PORT, or its settings with --config FILE"))
+                    : NodeAddress.parse(words.get(1));
+            try (var client = new NodeClient(new ClusterTls(settings.tls()))) {
+                return new ClusterCommand(client, node, Duration.ofSeconds(Long.parseLong(words.get(2))))
+                        .run(words.getFirst(), words.getLast());
+            }
+        } catch (StartException | ClusterException | IllegalArgumentException | IOException e) {
+            System.err.println("trimtab: " + e.getMessage());
+            return 1;
+        }
+    }
+
+    private int run(String name, String argument) throws IOException {
+        if (name.equals("status")) {
+            ClusterStatus status = send(new NodeCommand.Status(), ClusterStatus.class);
+            System.out.println(
+                    argument.equals("json")
+                            ? NodeClient.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(status)
+                            : StatusText.of(status));
+            return status.leader().isEmpty() ? 1 : 0;
+        }
+        NodeCommand command = switch (name) {
+            case "init" -> new NodeCommand.Init(Boolean.parseBoolean(argument));
+            case "join" -> new NodeCommand.Join(NodeAddress.parse(argument).toString());
+            case "remove" -> new NodeCommand.Remove(argument);
+            case "transfer-leader" -> new NodeCommand.TransferLeader(argument);
+            case "recover" -> new NodeCommand.Recover();
+            default -> throw new IllegalArgumentException("there is no command 'cluster " + name + "'");
+        };
+        send(command, NodeCommand.Done.class).lines().forEach(line -> System.out.println("trimtab: " + line));
+        return 0;
+    }
+
+    /** Retries only while no connection can be made, so the command is sent once. */
+    private <T> T send(NodeCommand command, Class<T> answer) {
+        while (true) {
+            try {
+                return client.send(node, command, answer, NodeClient.SLOW);
+            } catch (ClusterException e) {
+                if (!e.isUnreachable() || System.nanoTime() - deadline >= 0) {
+                    throw e;
+                }
+                Uninterruptibles.sleepUninterruptibly(RETRY);
+            }
+        }
+    }
+}

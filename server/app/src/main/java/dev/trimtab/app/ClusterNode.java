@@ -1,0 +1,126 @@
+package dev.trimtab.app;
+
+import dev.trimtab.app.cluster.ClusterView;
+import dev.trimtab.app.cluster.LocalNode;
+import dev.trimtab.app.cluster.NodeClient;
+import dev.trimtab.app.cluster.NodeCommands;
+import dev.trimtab.app.cluster.Routing;
+import dev.trimtab.app.cluster.status.Role;
+import dev.trimtab.app.gnmi.GnmiFront;
+import dev.trimtab.app.raft.RaftMember;
+import dev.trimtab.app.raft.RaftSettings;
+import dev.trimtab.app.rest.RestFront;
+import dev.trimtab.app.start.ClusterSettings;
+import dev.trimtab.app.start.ClusterTls;
+import dev.trimtab.app.start.Edges;
+import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.controller.Supervisor;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** One node of a cluster: its ports stay open and its member runs, while {@link Roles} starts and closes the services behind them. */
+final class ClusterNode {
+    private static final Duration ROLE_POLL = Duration.ofMillis(20);
+    private static final Duration TLS_POLL = Duration.ofMinutes(1);
+
+    private final ServerConfig config;
+    private final Consumer<String> say;
+    private final RequestMemory memory = RequestMemory.ofHeap();
+    private final Supervisor supervisor = new Supervisor();
+    private final LocalNode node;
+    private final ClusterView view;
+    private final GnmiFront gnmi;
+    private final RestFront rest;
+
+    /** Returns when its ports are open. It may be waiting for a cluster then, or catching up. What it starts goes into {@code parts}. */
+    ClusterNode(ServerConfig config, ClusterSettings cluster, Parts parts, Consumer<String> say) throws IOException {
+        this.config = config;
+        this.say = say;
+        var tls = new ClusterTls(cluster.tls());
+        var store = RaftSettings.singleNode(config.data(), config.dataKey().readShared())
+                .withTimeouts(Server.START_MAX, config.limits().commitTimeout());
+        LocalNode local = parts.keep(new LocalNode(cluster, tls, store));
+        this.node = local;
+        var routing = new Routing(
+                config.limits().commitTimeout(),
+                () -> local.member().map(RaftMember::lastTransaction).orElse(0L));
+        var roles = new Roles(config, node, routing, this::lead);
+        NodeClient client = parts.keep(new NodeClient(tls));
+        this.view = new ClusterView(node, roles, routing, client);
+        var commands = new NodeCommands(
+                node, roles, routing, view, client, config.data().resolve("audit"));
+        try {
+            this.gnmi = parts.keep(GnmiFront.start(config, cluster, tls, routing, memory));
+            this.rest = parts.keep(RestFront.start(config, cluster, tls, routing, commands));
+        } finally {
+            parts.keep(roles);
+        }
+        roles.checkSettings();
+        parts.keep(supervisor.start(Periodic.onEveryNode("cluster-route", ROLE_POLL, roles::route)));
+        parts.keep(supervisor.start(new RoleController(roles)));
+        parts.keep(commands::handOver);
+        parts.keep(supervisor.start(Periodic.onEveryNode("cluster-tls", TLS_POLL, tls::reload)));
+        commands.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
+        if (view.self().role() == Role.WAITING) {
+            say.accept("node " + cluster.address() + " is in no cluster yet: it waits for 'trimtab cluster init' or "
+                    + (cluster.join().isEmpty() ? "'trimtab cluster join'" : "for a cluster at cluster-join"));
+        }
+    }
+
+    private void lead(Standby standby, String member, Parts parts) throws IOException {
+        standby.audit().searchAllNodesWith(view::searchAudit);
+        Edges edges = parts.keep(new Services(config, standby, new Services.Host(member, memory, view::status, say)))
+                .edges();
+        parts.keep(gnmi.serve(edges));
+        parts.keep(rest.serve(edges));
+        parts.keep(standby.loading().targets().feed()::close); // before the edges: whoever waits for changes returns
+    }
+
+    /** Closing services writes files, which an interrupt would break. */
+    private record RoleController(Roles roles) implements Controller {
+        @Override
+        public String name() {
+            return "cluster-role";
+        }
+
+        @Override
+        public boolean isLeaderOnly() {
+            return false;
+        }
+
+        @Override
+        public boolean isInterruptible() {
+            return false;
+        }
+
+        @Override
+        public Thread.Builder thread() {
+            return Thread.ofPlatform();
+        }
+
+        @Override
+        public void run(Context context) throws InterruptedException {
+            do {
+                roles.follow();
+            } while (context.sleep(ROLE_POLL));
+        }
+    }
+
+    CompletableFuture<Throwable> failure() {
+        return node.failure();
+    }
+
+    int gnmiPort() {
+        return gnmi.port();
+    }
+
+    int restPort() {
+        return rest.port();
+    }
+}
