@@ -21,6 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-app</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-core</artifactId>
       <scope>test</scope>
     </dependency>

@@ -37,6 +37,7 @@ export const routes: Routes = [
       { path: 'roles', title: 'Roles', loadComponent: () => import('./pages/roles/roles').then(m => m.RolesPage) },
       { path: 'people', title: 'People', loadComponent: () => import('./pages/people/people').then(m => m.PeoplePage) },
       { path: 'password', title: 'Password', loadComponent: () => import('./pages/password/password').then(m => m.PasswordPage) },
+      { path: 'git', title: 'Git', loadComponent: () => import('./pages/git/git').then(m => m.GitPage) },
       { path: 'plugins', title: 'Plugin hosts', loadComponent: () => import('./pages/plugins/plugins').then(m => m.PluginsPage) },
       { path: 'server', title: 'Server', loadComponent: () => import('./pages/server/server').then(m => m.ServerPage) },
       { path: '**', title: 'Not found', loadComponent: () => import('./pages/not-found/not-found').then(m => m.NotFound) },

@@ -11,6 +11,7 @@ const PAGES = {
   '': undefined,
   targets: undefined,
   'new-target': undefined,
+  git: undefined,
   'targets/acme': undefined,
   [`targets/acme?path=${SITE}/slice`]: 'table',
   [`targets/acme?path=${SLICE}`]: 'tt-flow-side .card',

@@ -12,6 +12,7 @@ import { controlKind } from './kinds';
 import { ManyControl } from './many-control';
 import { NodeDocument } from './node-document';
 import { PickControl } from './pick-control';
+import { OwnerMark } from '../ui/owner';
 
 /** Where only the size of the type limits a number, nobody wants to read it. */
 const SIZES = /(4294967295|2147483647|18446744073709551615|9223372036854775807)$/;
@@ -19,7 +20,7 @@ const SIZES = /(4294967295|2147483647|18446744073709551615|9223372036854775807)$
 /** One field of a form: its name, its control, and what the model says of it. */
 @Component({
   selector: 'tt-field-row',
-  imports: [BitsControl, ContestedNote, FormField, ManyControl, PickControl],
+  imports: [BitsControl, ContestedNote, FormField, ManyControl, OwnerMark, PickControl],
   templateUrl: './field-row.html',
   styleUrl: './field-row.scss',
   host: { '[class.wrong]': 'isWrong()', '[class.changed]': 'isChanged()' },

@@ -63,6 +63,7 @@ export class Menu {
         isOffered: this.session.isAdministrator(),
         pages: [
           { name: 'Models', link: '/models' },
+          { name: 'Git', link: '/git' },
           { name: 'Plugin hosts', link: '/plugins' },
           { name: 'Backup and settings', link: '/server' },
         ],

@@ -10,7 +10,7 @@ import { columns, Columns } from '../../model/columns';
 import { Field, valueAt } from '../../model/fields';
 import { understand } from '../../model/filter';
 import { brief, entryTitle, inSentence, pluralOf, titleOf } from '../../model/names';
-import { entryOf, formatPath, Path } from '../../model/path';
+import { descend, entryOf, formatPath, Path } from '../../model/path';
 import { isState, Schema } from '../../model/schema';
 import { csvOf, sheetFields, tableOf } from '../../model/sheet';
 import { Attempt } from '../../ui/attempt';
@@ -26,6 +26,7 @@ import { renewal } from '../../ui/renewal';
 import { saveFile } from '../../ui/save-file';
 import { Value } from '../../ui/value';
 import { PastNote, viewOfPage } from '../../ui/view';
+import { OwnerMark } from '../../ui/owner';
 
 const PAGE = 50;
 const NUMBER = new Intl.NumberFormat('en');
@@ -38,7 +39,7 @@ type Entry = Record<string, unknown>;
  */
 @Component({
   selector: 'tt-list-page',
-  imports: [Crumbs, Empty, FilterBox, Icon, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, Value],
+  imports: [Crumbs, Empty, FilterBox, Icon, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, Value],
   templateUrl: './list-page.html',
   styleUrl: './list-page.scss',
   host: { '(document:paste)': 'paste($event)' },
@@ -87,6 +88,8 @@ export class ListPage {
     const entries = this.shown()?.entries ?? [];
     return this.columns().fields.filter(field => entries.some(entry => valueAt(entry, field.key) !== undefined));
   });
+  protected readonly descend = descend;
+  protected readonly isState = isState;
   protected readonly attempt = new Attempt();
 
   constructor() {

@@ -29,11 +29,12 @@ import { FlowSide } from './flow-side';
 import { PartCard } from './part-card';
 import { SubListCard } from './sub-list-card';
 import { UsedBy } from './used-by';
+import { GitNote } from './git-note';
 
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [BeginCard, Crumbs, FlowSide, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
+  imports: [BeginCard, Crumbs, FlowSide, GitNote, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })

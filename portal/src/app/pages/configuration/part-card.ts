@@ -2,13 +2,15 @@ import { Component, computed, input, signal } from '@angular/core';
 import { Part, valueAt } from '../../model/fields';
 import { brief, titleOf } from '../../model/names';
 import { descend, Path } from '../../model/path';
+import { isState } from '../../model/schema';
 import { SetBy } from '../../ui/set-by';
 import { Value } from '../../ui/value';
+import { OwnerMark } from '../../ui/owner';
 
 /** The values of a node, or of one container in it. The name of a value tells who set it. */
 @Component({
   selector: 'tt-part-card',
-  imports: [SetBy, Value],
+  imports: [OwnerMark, SetBy, Value],
   template: `
     <h2>{{ part().name ? name(part().key) : 'Settings' }}</h2>
     @if (lines().length) {
@@ -17,7 +19,7 @@ import { Value } from '../../ui/value';
           <dt [title]="about(line.field.schema.description)">
             <button type="button" [attr.aria-expanded]="asked() === line.field.key" (click)="ask(line.field.key)">{{ title(line.field.name, line.field.schema) }}</button>
           </dt>
-          <dd><tt-value [value]="line.value" [schema]="line.field.schema" [target]="target()" [path]="path()" [key]="line.field.key" /></dd>
+          <dd><tt-value [value]="line.value" [schema]="line.field.schema" [target]="target()" [path]="path()" [key]="line.field.key" />@if (!isState(line.field.schema)) {<tt-owner [target]="target()" [path]="line.path" />}</dd>
           @if (asked() === line.field.key) { <dd class="set-by"><tt-set-by [target]="target()" [path]="line.path" /></dd> }
         }
       </dl>
@@ -48,6 +50,7 @@ export class PartCard {
   protected readonly asked = signal('');
   protected readonly title = titleOf;
   protected readonly about = brief;
+  protected readonly isState = isState;
 
   protected ask(key: string): void {
     this.asked.update(asked => (asked === key ? '' : key));

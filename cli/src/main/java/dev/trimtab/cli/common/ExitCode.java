@@ -12,6 +12,9 @@ public final class ExitCode {
     /** Nobody answers, the server could not decide, or what became of a change is not known. */
     public static final int NO_VERDICT = 3;
 
+    /** Only of {@code plan --exit-code}. */
+    public static final int DIFFERENT = 4;
+
     public static final Map<String, String> MEANINGS = meanings();
 
     private ExitCode() {}

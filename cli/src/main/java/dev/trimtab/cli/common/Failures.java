@@ -108,6 +108,9 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         boolean ofOneTarget =
                 problem.violations().stream().map(Violation::target).distinct().count() == 1;
         problem.violations().forEach(violation -> lines.add(line(violation, ofOneTarget)));
+        if (problem.document().path("faults").size() > 1) {
+            problem.document().path("faults").forEach(fault -> lines.add("  " + fault(fault)));
+        }
         if (problem.refusals().size() > 1) {
             problem.refusals()
                     .forEach(refusal -> lines.add(Plain.safe("  " + refusal.target() + ": " + refusal.reason())));
@@ -119,7 +122,16 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         return lines;
     }
 
+    /** What is wrong with a file, and where. */
+    public static String fault(JsonNode fault) {
+        return Plain.safe(fault.path("file").asText() + (fault.has("line") ? ", line " + fault.path("line") : "") + ": "
+                + fault.path("reason").asText());
+    }
+
     private static String sentence(Problem problem) {
+        if (problem.document().path("faults").size() > 1) {
+            return "refused, nothing was changed: the files have faults";
+        }
         int broken = problem.violations().size();
         if (broken > 0) {
             return "refused, nothing was changed: " + (broken == 1 ? "a rule is" : broken + " rules are") + " broken";

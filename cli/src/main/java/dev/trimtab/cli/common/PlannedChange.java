@@ -54,6 +54,11 @@ public final class PlannedChange {
         return make(api, request, _ -> request);
     }
 
+    /** Makes a change that was planned and looked at before, without asking again. */
+    public int send(ApiClient api, ApiRequest planned) {
+        return output.print(api.send(options.apply(planned)), options);
+    }
+
     /** @param change the request that makes what was planned */
     private int make(ApiClient api, ApiRequest request, Function<JsonNode, ApiRequest> change) throws IOException {
         if (!output.forPeople() && !yes && !options.dryRun()) {

@@ -3,7 +3,9 @@ package dev.trimtab.cli.config;
 import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.gitops.SavedPlan;
 import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +47,6 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--file"},
-            required = true,
             arity = "1..*",
             paramLabel = "FILE",
             description = "a file, a folder with some, or - for standard input")
@@ -59,6 +61,12 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--replace", description = "with --target: what the files together leave out is deleted")
     private boolean replace;
 
+    @Option(
+            names = "--plan",
+            paramLabel = "FILE",
+            description = "makes exactly what 'plan --out' has saved, or refuses because it is stale")
+    private @Nullable Path plan;
+
     @Mixin
     private final PlannedChange change;
 
@@ -70,6 +78,12 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (plan != null) {
+            return applyPlan(plan);
+        }
+        if (files.isEmpty()) {
+            throw new WrongInputException("give files with --file, or a plan with --plan");
+        }
         if (replace && target.isEmpty()) {
             throw new WrongInputException("--replace needs --target; in a file, write 'operation: replace'");
         }
@@ -86,6 +100,16 @@ public final class ApplyCommand implements Callable<Integer> {
                 .forEach(terminal::warn);
         try (ApiClient api = server.connect()) {
             return change.make(api, transaction.body(api));
+        }
+    }
+
+    private int applyPlan(Path file) throws IOException {
+        if (!files.isEmpty() || !target.isEmpty() || replace) {
+            throw new WrongInputException("--plan goes with none of --file, --target and --replace");
+        }
+        ApiRequest request = SavedPlan.request(terminal, file);
+        try (ApiClient api = server.connect()) {
+            return change.send(api, request);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.trimtab.app.ci.CredentialFiles;
 import dev.trimtab.app.ci.EndpointProbe;
 import dev.trimtab.app.ci.SourceCheck;
 import dev.trimtab.app.cluster.status.ClusterStatus;
+import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.CredentialVerifier;
 import dev.trimtab.app.identity.Identities;
@@ -152,6 +153,16 @@ final class Services implements AutoCloseable {
                 new PickService(plugins),
                 changeSets,
                 workflows,
+                GitOps.of(new GitOps.Parts(
+                        store,
+                        targets,
+                        models,
+                        authorizer,
+                        transactions,
+                        reads,
+                        workflows,
+                        config.credentials(),
+                        config.data().resolve("git"))),
                 southbound,
                 models,
                 authorizer,
@@ -183,10 +194,12 @@ final class Services implements AutoCloseable {
         core.southbound()
                 .onAdoption((target, present, operations) -> transactions.commit(new Command(
                         BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false)));
+        core.southbound().leaveToEnvironment(core.gitOps()::isOfEnvironment);
         parts.keep(core.southbound()).start(standby.supervisor());
         parts.keep(core.workflows()).start(standby.supervisor(), config.data().resolve("workflows"));
         config.backups()
                 .ifPresent(schedule -> supervise(new ScheduledBackups(schedule, core.backups(), targets, clock)));
+        parts.keep(core.gitOps()).start(standby.supervisor());
     }
 
     private void supervise(Controller controller) {

@@ -79,6 +79,9 @@ public final class BenchMain {
         if (isAsked(names, "provisioning.")) {
             new ProvisioningBench(folder).run(show);
         }
+        if (isAsked(names, "git.")) {
+            new GitBench(folder, 10_000, Duration.ofSeconds(20)).run(show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

@@ -72,7 +72,7 @@ final class Branch implements AutoCloseable {
     }
 
     @FunctionalInterface
-    private interface Work<T> {
+    interface Work<T> {
         T in(Repository repository) throws IOException, BackendException;
     }
 
@@ -95,13 +95,32 @@ final class Branch implements AutoCloseable {
         });
     }
 
+    /** What the remote has now; empty if it has no such branch. */
+    Optional<ObjectId> fetch() throws BackendException {
+        return locked(repository -> {
+            fetch(repository);
+            return Optional.ofNullable(head);
+        });
+    }
+
+    /**
+     * Pushes commits that are in the clone.
+     *
+     * @param parent what the branch must have; null if it must not exist
+     * @param as has the credentials and the branch to push to
+     * @return false if somebody else was faster
+     */
+    boolean push(ObjectId commit, @Nullable ObjectId parent, GitSettings as) throws BackendException {
+        return locked(repository -> push(repository, commit, parent, as));
+    }
+
     /** Pushes one commit on top of what the branch has, or none if the edit changes nothing. */
     void commit(Optional<TransactionInfo> transaction, Editing editing) throws BackendException {
         locked(repository -> {
             fetch(repository);
             for (int attempt = 0; attempt < PUSHES_MAX; attempt++) {
                 ObjectId commit = write(repository, transaction, editing);
-                if (commit == null || push(repository, commit)) {
+                if (commit == null || push(repository, commit, head, settings)) {
                     return true;
                 }
             }
@@ -147,13 +166,14 @@ final class Branch implements AutoCloseable {
     }
 
     /** Answers false if somebody else was faster; then their commit has been fetched. */
-    private boolean push(Repository repository, ObjectId commit) throws IOException, BackendException {
-        ObjectId parent = head;
+    private boolean push(Repository repository, ObjectId commit, @Nullable ObjectId parent, GitSettings as)
+            throws IOException, BackendException {
+        String to = Constants.R_HEADS + as.branch();
         var update = new RemoteRefUpdate(
-                repository, commit.name(), ref, false, null, parent == null ? ObjectId.zeroId() : parent);
+                repository, commit.name(), to, false, null, parent == null ? ObjectId.zeroId() : parent);
         String said;
         freshUntil = Instant.MIN;
-        try (var connection = Connection.open(repository, settings, access)) {
+        try (var connection = Connection.open(repository, as, access)) {
             said = connection
                     .transport()
                     .push(NullProgressMonitor.INSTANCE, List.of(update))
@@ -161,11 +181,14 @@ final class Branch implements AutoCloseable {
         }
         if (update.getStatus() == RemoteRefUpdate.Status.OK
                 || update.getStatus() == RemoteRefUpdate.Status.UP_TO_DATE) {
-            moveTo(repository, commit);
+            moveTo(repository, to.equals(ref) ? commit : head);
             return true;
         }
+        if (!to.equals(ref) && update.getStatus() == RemoteRefUpdate.Status.REJECTED_REMOTE_CHANGED) {
+            return false;
+        }
         fetch(repository);
-        if (!Objects.equals(head, parent)) {
+        if (to.equals(ref) && !Objects.equals(head, parent)) {
             return false;
         }
         String reason = Objects.requireNonNullElse(
@@ -190,7 +213,7 @@ final class Branch implements AutoCloseable {
         freshUntil = Instant.now().plus(FRESH);
     }
 
-    private <T> T locked(Work<T> work) throws BackendException {
+    <T> T locked(Work<T> work) throws BackendException {
         lock.lock();
         try {
             if (isClosed) {

@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.PersonIdent;
+import org.jspecify.annotations.Nullable;
 
 /** The author and the message of a commit. */
 final class Commits {
@@ -16,18 +17,25 @@ final class Commits {
 
     /** @param transaction empty for a repair */
     static CommitBuilder of(Optional<TransactionInfo> transaction) {
+        return transaction
+                .map(one -> of(one.author(), one.time(), message(one)))
+                .orElseGet(() -> of(null, Instant.now(), "Bring the files in line with the configuration\n"));
+    }
+
+    /** @param author null for Trimtab itself */
+    static CommitBuilder of(@Nullable String author, Instant time, String message) {
         var trimtab = new PersonIdent("Trimtab", "trimtab" + DOMAIN, Instant.now(), ZoneOffset.UTC);
         var commit = new CommitBuilder();
         commit.setCommitter(trimtab);
-        commit.setAuthor(transaction.map(Commits::author).orElse(trimtab));
-        commit.setMessage(transaction.map(Commits::message).orElse("Bring the files in line with the configuration\n"));
+        commit.setAuthor(author == null ? trimtab : author(author, time));
+        commit.setMessage(message.replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", ""));
         return commit;
     }
 
-    private static PersonIdent author(TransactionInfo transaction) {
-        String name = transaction.author().replaceAll("[\\p{Cntrl}<>]", "").strip();
+    private static PersonIdent author(String subject, Instant time) {
+        String name = subject.replaceAll("[\\p{Cntrl}<>]", "").strip();
         String address = name.matches("[^@ ]+@[^@ ]+") ? name : name.replaceAll("[^\\w.-]", "-") + DOMAIN;
-        return new PersonIdent(name.isEmpty() ? "unknown" : name, address, transaction.time(), ZoneOffset.UTC);
+        return new PersonIdent(name.isEmpty() ? "unknown" : name, address, time, ZoneOffset.UTC);
     }
 
     private static String message(TransactionInfo transaction) {

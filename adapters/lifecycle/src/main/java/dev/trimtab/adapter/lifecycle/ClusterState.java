@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of one cluster, as the model's state. Not thread-safe. */
@@ -141,6 +142,7 @@ final class ClusterState {
                     .put("health", status(release).health().toString());
             putUnlessEmpty(below, "running-version", status(release).runningVersion());
             putUnlessEmpty(below, "message", message(release));
+            Optional.ofNullable(status(release).replicas()).ifPresent(count -> below.put("replicas", count));
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -94,7 +95,8 @@ final class HelmDeployer implements Deployer {
                     .addKeyValue("cluster", owner.cluster())
                     .addKeyValue("release", release.id())
                     .log("drift found, repairing it"));
-            return upgrade(client, release);
+            // What Helm has just set says nothing of the load; a latching policy sees that the count was lost.
+            return upgrade(client, release).withReplicas(null);
         } catch (BackendException e) {
             if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
                 throw silent;
@@ -142,7 +144,12 @@ final class HelmDeployer implements Deployer {
         for (Workload workload : last.workloads()) {
             statuses.add(workload.status(client, last.version()));
         }
+        List<Integer> replicas = statuses.stream()
+                .map(ReleaseStatus::replicas)
+                .filter(Objects::nonNull)
+                .toList();
         return statuses.stream()
+                .map(status -> status.withReplicas(replicas.size() == 1 ? replicas.getFirst() : null))
                 .max(Comparator.comparing((ReleaseStatus status) -> status.health() == Health.DRIFTED)
                         .thenComparing(ReleaseStatus::health));
     }

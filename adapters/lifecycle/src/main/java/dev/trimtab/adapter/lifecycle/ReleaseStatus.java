@@ -2,14 +2,28 @@ package dev.trimtab.adapter.lifecycle;
 
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a release is, measured against one spec.
  *
  * @param runningVersion of the chart; empty if none is known
  * @param message empty if it is ready
+ * @param replicas that its workload is scaled to; null if that is not known
  */
-record ReleaseStatus(Health health, String runningVersion, String message) {
+record ReleaseStatus(
+        Health health,
+        String runningVersion,
+        String message,
+        @Nullable Integer replicas) {
+    ReleaseStatus(Health health, String runningVersion, String message) {
+        this(health, runningVersion, message, null);
+    }
+
+    ReleaseStatus withReplicas(@Nullable Integer count) {
+        return new ReleaseStatus(health, runningVersion, message, count);
+    }
+
     /** Whether the cluster has installed the spec. */
     boolean isInstalled() {
         return health == Health.READY || health == Health.UNHEALTHY;

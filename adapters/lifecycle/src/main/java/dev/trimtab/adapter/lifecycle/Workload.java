@@ -47,6 +47,14 @@ record Workload(KubeKind kind, String namespace, String name, List<String> image
                     version,
                     "somebody else has " + (live == null ? "deleted " : "changed the images of ") + what);
         }
+        return status(live, what, version)
+                .withReplicas(
+                        kind.kind().equals("DaemonSet")
+                                ? null
+                                : live.at("/spec/replicas").asInt(1));
+    }
+
+    private ReleaseStatus status(ObjectNode live, String what, String version) {
         JsonNode status = live.path("status");
         if (status.path("observedGeneration").asLong()
                 < live.at("/metadata/generation").asLong()) {

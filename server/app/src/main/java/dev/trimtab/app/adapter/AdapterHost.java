@@ -230,6 +230,11 @@ public final class AdapterHost implements AutoCloseable {
         return new ListedAccess(configured(target, _ -> true), services.credentials());
     }
 
+    /** Access to what is listed, for the server's own use of an adapter's client. */
+    public static Access access(AdapterAccess listed, Path credentials) {
+        return new ListedAccess(listed, credentials);
+    }
+
     private AdapterAccess configured(TargetId target, Predicate<String> adapter) {
         return services.targets().settings(target).stream()
                 .flatMap(settings -> settings.backends().values().stream())

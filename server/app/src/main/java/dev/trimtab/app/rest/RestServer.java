@@ -16,6 +16,9 @@ import dev.trimtab.app.rest.data.ListPages;
 import dev.trimtab.app.rest.data.ModelReads;
 import dev.trimtab.app.rest.data.ModelWrites;
 import dev.trimtab.app.rest.data.PickResource;
+import dev.trimtab.app.rest.gitops.AuthorityResource;
+import dev.trimtab.app.rest.gitops.PlanResource;
+import dev.trimtab.app.rest.gitops.RepositoryResource;
 import dev.trimtab.app.rest.http.BodyMemory;
 import dev.trimtab.app.rest.http.Fingerprints;
 import dev.trimtab.app.rest.http.HttpsCertificate;
@@ -226,6 +229,7 @@ public final class RestServer implements AutoCloseable {
         routes.post("/api/v1/transactions/{index}/rollback", session.known(transactions::rollBack));
         changeSets(routes, session);
         workflows(routes, session);
+        gitOps(routes, session);
         var events = new EventResource(
                 services.events(), services.workflows(), session, new EventJson(json), settings.heartbeat());
         routes.get("/api/v1/events", session.known(events::get));
@@ -343,6 +347,35 @@ public final class RestServer implements AutoCloseable {
         routes.post(one + "/commit", session.known(sets::commit));
     }
 
+    private void gitOps(ResourceRoutes routes, SessionResource session) {
+        var plans = new PlanResource(services, changes, settings);
+        routes.post("/api/v1/export", session.known(plans::export));
+        routes.post("/api/v1/plans", session.known(plans::plan));
+        routes.post("/api/v1/plans/apply", session.known(plans::apply));
+        var repositories = new RepositoryResource(services.gitOps());
+        routes.get("/api/v1/repositories", session.known(repositories::list));
+        routes.post("/api/v1/repositories/{name}/sync", session.administers(repositories::sync));
+        routes.post("/api/v1/repositories/{name}/webhook", repositories::webhook);
+        routes.get("/api/v1/sealing-key", session.known(repositories::publicKey));
+        routes.add(
+                "/api/v1/sealing-key/private",
+                Map.of(
+                        GET,
+                        session.administers(repositories::privateKey),
+                        POST,
+                        session.administers(repositories::addKey)));
+        routes.post("/api/v1/recovery", session.administers(repositories::recover));
+        var authority = new AuthorityResource(services.gitOps(), services.reads());
+        routes.get("/api/v1/targets/{target}/authority", session.known(authority::get));
+        routes.add(
+                "/api/v1/targets/{target}/overrides",
+                Map.of(
+                        POST,
+                        session.administers(authority::override),
+                        DELETE,
+                        session.administers(authority::endOverride)));
+    }
+
     private void workflows(ResourceRoutes routes, SessionResource session) {
         var workflows = new WorkflowResource(services.workflows());
         routes.get("/api/v1/workflows", session.known(workflows::list));
@@ -379,7 +412,7 @@ public final class RestServer implements AutoCloseable {
 
     /** The handlers of every node of a target. */
     private Map<HandlerType, Handler> nodes(NodeUrls urls, SessionResource session) {
-        var reads = new ModelReads(configurations, pages, urls, fingerprints);
+        var reads = new ModelReads(configurations, pages, urls, fingerprints, services.gitOps());
         var writes = writes(urls);
         return Map.of(
                 GET, session.known(reads::get),

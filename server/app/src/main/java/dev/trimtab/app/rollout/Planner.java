@@ -67,7 +67,8 @@ final class Planner {
                 Map.of(),
                 List.of(),
                 Map.of(),
-                null);
+                null,
+                0);
     }
 
     private static FailureException refusal(String reason) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param joined clusters that were skipped earlier, and were updated with the present wave
  * @param previous the versions that clusters had of their own before their wave
  * @param problem why it stops; null while it goes on
+ * @param resumed the waves up to this one were healthy on another server; 0 for a rollout that began here
  */
 public record Rollout(
         String target,
@@ -36,7 +37,8 @@ public record Rollout(
         Map<String, Skip> skipped,
         List<String> joined,
         Map<String, String> previous,
-        @Nullable String problem) {
+        @Nullable String problem,
+        int resumed) {
     static final ObjectMapper JSON = StateFormat.mapper();
 
     public record Wave(String name, List<String> clusters) {}

@@ -3,6 +3,7 @@ package dev.trimtab.app.rollout;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.runtime.StepFunction;
@@ -54,16 +55,41 @@ public final class RolloutSteps {
                 deployment,
                 request.path("version").asText(),
                 request.path("downgrade").asBoolean());
+        if (request.has("resume")) {
+            plan = resumption(request.path("resume")).continuing(plan, deployment);
+        }
         return new Done(Rollout.JSON.valueToTree(plan), "");
+    }
+
+    private static Resumption resumption(JsonNode json) {
+        try {
+            return Rollout.JSON.convertValue(json, Resumption.class);
+        } catch (IllegalArgumentException _) {
+            throw new Failure.FailedPrecondition("'resume' is not the progress of a rollout").asException();
+        }
+    }
+
+    /** Of the waves that were healthy on another server, only the last is waited for again, with all their clusters and its gate. */
+    private Result healthyWave(int wave) {
+        ObjectNode answer = answer(
+                JsonNodeFactory.instance.objectNode(),
+                wave < rollout.resumed() ? Rollout.Stage.GATE : Rollout.Stage.DEPLOYING,
+                rollout.skipped());
+        return new Done(
+                answer.set("joined", Rollout.JSON.valueToTree(rollout.updated())),
+                "the wave was healthy before the recovery");
     }
 
     /** Gives the version to the wave's clusters, and to those skipped earlier that can take it by now. */
     private Result startWave() {
+        int wave = call.arguments().path("wave").asInt();
+        if (wave >= 1 && wave <= rollout.resumed()) {
+            return healthyWave(wave);
+        }
         HealthCheck check = check(Set.of());
         return blocked(check)
                 .or(() -> closedWindow().map(reason -> await(check.memo(), reason)))
                 .orElseGet(() -> {
-                    int wave = call.arguments().path("wave").asInt();
                     Set<String> due = new LinkedHashSet<>(rollout.clusters(wave));
                     rollout.updated().forEach(due::remove);
                     Map<String, Rollout.Skip> skipped = new TreeMap<>();
@@ -102,6 +128,9 @@ public final class RolloutSteps {
 
     /** Waits until the wave is ready and has stayed so for the soak time. Answers with the gate. */
     private Result soak() {
+        if (rollout.wave() == rollout.resumed() && rollout.stage() == Rollout.Stage.GATE) {
+            return new Done(JsonNodeFactory.instance.objectNode(), "the wave was healthy before the recovery");
+        }
         if (call.isDryRun()) {
             return await(
                     gate(JsonNodeFactory.instance.objectNode()), "wave " + rollout.wave() + " to be ready and to soak");

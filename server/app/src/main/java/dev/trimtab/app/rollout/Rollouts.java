@@ -1,6 +1,7 @@
 package dev.trimtab.app.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
@@ -10,6 +11,7 @@ import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
 import java.util.List;
@@ -66,6 +68,15 @@ public final class Rollouts {
                         ? Optional.of(workflows.start(principal, WORKFLOW, null, input))
                         : workflows.startOnce(key, principal, WORKFLOW, null, input))
                 .map(Progress::new);
+    }
+
+    /** Goes on with a rollout of another server, whose configuration has been restored. */
+    public Progress resume(Principal principal, Resumption from) {
+        ObjectNode input = Rollout.JSON.valueToTree(
+                new Request(from.target(), from.deployment(), from.version(), from.downgrade()));
+        Instance started =
+                workflows.start(principal, WORKFLOW, null, input.set("resume", Rollout.JSON.valueToTree(from)));
+        return new Progress(from.paused() == null ? started : workflows.pause(principal, started.id(), from.paused()));
     }
 
     /** Tries the version on all clusters at once, so that the last wave is not the first to be refused. */

@@ -26,16 +26,24 @@ final class VersionChange {
 
     /** Gives a cluster a version of its own. */
     void pin(Cluster cluster, String version, boolean downgrade) {
+        pin(cluster.name(), version, downgrade);
+    }
+
+    void pin(String cluster, String version, boolean downgrade) {
         update(own(cluster), version, downgrade);
+    }
+
+    void unpinVersion(String cluster) {
+        delete(own(cluster).child("version"));
+        delete(own(cluster).child("downgrade-to"));
     }
 
     /** Lets a cluster follow the deployment's version. Its values stay. */
     void unpin(Cluster cluster) {
         if (cluster.own().properties().stream().allMatch(member -> OF_ROLLOUTS.contains(member.getKey()))) {
-            delete(own(cluster));
+            delete(own(cluster.name()));
         } else {
-            delete(own(cluster).child("version"));
-            delete(own(cluster).child("downgrade-to"));
+            unpinVersion(cluster.name());
         }
     }
 
@@ -43,8 +51,8 @@ final class VersionChange {
         update(Path.of(Deployment.named("deployment", deployment)), version, downgrade);
     }
 
-    private Path own(Cluster cluster) {
-        return Path.of(Deployment.named("cluster", cluster.name())).child(Deployment.named("deployment", deployment));
+    Path own(String cluster) {
+        return Path.of(Deployment.named("cluster", cluster)).child(Deployment.named("deployment", deployment));
     }
 
     private void update(Path path, String version, boolean downgrade) {

@@ -2,6 +2,7 @@ package dev.trimtab.app.start;
 
 import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.cluster.status.ClusterStatus;
+import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.core.authz.Authorizer;
@@ -30,6 +31,7 @@ public record Edges(
         PickService picks,
         ChangeSets changeSets,
         Workflows workflows,
+        GitOps gitOps,
         Southbound southbound,
         Models models,
         Authorizer authorizer,

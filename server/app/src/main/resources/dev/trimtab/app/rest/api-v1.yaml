@@ -23,6 +23,7 @@ tags:
   - {name: change-sets, description: 'Drafts: changes that are kept on the server until you commit them together.'}
   - {name: workflows, description: 'Procedures of several steps that the server runs.'}
   - {name: rollouts, description: 'New versions of a deployment, wave by wave.'}
+  - {name: git, description: 'Configuration as files, repositories, and who owns which value.'}
   - {name: models, description: The models that the server has loaded.}
   - {name: events, description: 'What happens, as it happens.'}
   - {name: audit, description: Who did or tried what.}
@@ -1025,6 +1026,194 @@ paths:
         content:
           application/json: {schema: {$ref: '#/components/schemas/Migration'}}
       responses: *change
+
+  /api/v1/export:
+    post:
+      operationId: exportFiles
+      tags: [git]
+      summary: Write configurations as files of YAML
+      description: It changes nothing.
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ExportRequest'}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The files.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Export'}}
+  /api/v1/plans:
+    post:
+      operationId: makePlan
+      tags: [git]
+      summary: Compare files with the configuration
+      description: It changes nothing. A 422 has `faults`, each with `file`, `line` and `reason`.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/PlanRequest'}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The difference, without the values of secrets.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Plan'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/plans/apply:
+    post:
+      operationId: applyPlan
+      tags: [git]
+      summary: Make exactly a plan
+      description: A plan that is stale is refused with 409.
+      parameters: *transaction-options
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/PlanToApply'}}
+      responses: *change
+  /api/v1/repositories:
+    get:
+      operationId: listRepositories
+      tags: [git]
+      summary: List the Git repositories with their state
+      responses:
+        <<: *read
+        '200':
+          description: Those whose settings you may read.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Repositories'}}
+  /api/v1/repositories/{name}/sync:
+    parameters: &repository
+      - {name: name, in: path, required: true, description: Name of a repository., schema: {type: string}}
+    post:
+      operationId: syncRepository
+      tags: [git]
+      summary: Fetch, apply and write now
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/SyncRequest'}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The state afterwards, which may have an error.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Repository'}}
+        '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/repositories/{name}/webhook:
+    parameters: *repository
+    post:
+      operationId: notifyRepository
+      tags: [git]
+      summary: Tell of a push
+      description: For forges. It needs `X-Hub-Signature-256` or `X-Gitlab-Token` with the repository's secret.
+      security: [{}]
+      responses:
+        <<: *read
+        '202':
+          description: The repository will be fetched.
+  /api/v1/sealing-key:
+    get:
+      operationId: getPublicKey
+      tags: [git]
+      summary: Read the key that secrets are sealed to
+      responses:
+        <<: *read
+        '200':
+          description: The public key.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/PublicKey'}}
+  /api/v1/sealing-key/private:
+    get:
+      operationId: getSealingKey
+      tags: [git]
+      summary: Read the key that opens sealed secrets
+      responses:
+        <<: *read
+        '200':
+          description: Every key, one on each line.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/SealingKey'}}
+        '403': {$ref: '#/components/responses/Denied'}
+    post:
+      operationId: addSealingKey
+      tags: [git]
+      summary: Seal to another key from now on
+      description: Without a key in the body a new one is made. Earlier keys still open.
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/SealingKey'}}
+      responses:
+        <<: *read
+        '200':
+          description: The new public key.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/PublicKey'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/recovery:
+    post:
+      operationId: recover
+      tags: [git]
+      summary: Restore a deployment from a repository into an empty server
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/RecoveryRequest'}}
+      responses:
+        <<: *read-one
+        '200':
+          description: What was restored.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Recovery'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/targets/{target}/authority:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getAuthority
+      tags: [git]
+      summary: Find out who owns each value
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+        - {name: limit, in: query, description: Most values., schema: {type: integer, minimum: 0, maximum: 10000, default: 10000}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The rules, overrides and values at or below the path.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Authority'}}
+  /api/v1/targets/{target}/overrides:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: overrideAuthority
+      tags: [git]
+      summary: Set Git's authority aside for a time
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/OverrideRequest'}}
+      responses:
+        <<: *read-one
+        '201':
+          description: The override.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/AuthorityOverride'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: endOverride
+      tags: [git]
+      summary: End an override
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+      responses:
+        <<: *read-one
+        '204':
+          description: Git's values come back.
+        '403': {$ref: '#/components/responses/Denied'}
 
   /api/v1/workflows:
     get:
@@ -2360,6 +2549,177 @@ components:
         runningVersion: {type: string}
         health: {type: string, enum: [ready, progressing, unhealthy, drifted, failed, unknown]}
         message: {type: string, description: 'Why it is not ready, or the hold.'}
+    ExportRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        targets: {type: array, items: {type: string}}
+        files: {type: object, additionalProperties: {type: string}, description: Earlier files whose ciphertexts and comments are kept.}
+    Export:
+      type: object
+      required: [targets, masked, files]
+      properties:
+        targets: {type: array, items: {type: string}}
+        masked: {type: array, items: {type: string}, description: Targets with secrets that you may not reveal.}
+        files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
+    PlanRequest:
+      type: object
+      additionalProperties: false
+      required: [files]
+      properties:
+        files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
+        prune: {type: boolean, default: false, description: Whether what the files lack is removed.}
+    Plan:
+      type: object
+      required: [changed, targets, keptCount, kept, digest, revisions]
+      properties:
+        changed: {type: boolean}
+        targets: {type: array, items: {type: object}, description: As in the answer to a dry run.}
+        keptCount: {type: integer, format: int64}
+        kept: {type: array, items: {type: object}, description: The first 100 places that only `prune` would remove.}
+        digest: {type: string}
+        revisions: {type: object, additionalProperties: {type: integer, format: int64}}
+    PlanToApply:
+      type: object
+      additionalProperties: false
+      required: [files, digest, revisions]
+      properties:
+        files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
+        prune: {type: boolean, default: false}
+        digest: {type: string}
+        revisions: {type: object, additionalProperties: {type: integer, format: int64}}
+    Repositories:
+      type: object
+      required: [repositories]
+      properties:
+        repositories: {type: array, items: {$ref: '#/components/schemas/Repository'}}
+    Repository:
+      type: object
+      required: [name, url, branch, folder, follows, writesBack, state]
+      properties:
+        name: {type: string}
+        url: {type: string}
+        branch: {type: string}
+        folder: {type: string}
+        follows: {type: boolean}
+        writesBack: {type: boolean}
+        state: {$ref: '#/components/schemas/RepositoryState'}
+    RepositoryState:
+      type: object
+      properties:
+        seen-commit: {type: string}
+        applied-commit: {type: string}
+        written-transaction: {type: string}
+        fetched: {type: string, format: date-time}
+        last-error: {type: string}
+        fault: {type: array, items: {$ref: '#/components/schemas/FileFault'}}
+        not-applied: {type: array, items: {type: string}}
+        latched-leaf: {type: array, items: {$ref: '#/components/schemas/LatchedLeaf'}}
+    FileFault:
+      type: object
+      required: [number, file, reason]
+      properties:
+        number: {type: integer, format: int64}
+        file: {type: string}
+        line: {type: integer, format: int64}
+        reason: {type: string}
+    LatchedLeaf:
+      type: object
+      required: [target, path, policy]
+      properties:
+        target: {type: string}
+        path: {type: string}
+        policy: {type: string}
+        observed: {type: string}
+        latched: {type: string}
+        proposal: {type: string}
+        alert: {type: string}
+    SyncRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        acceptRewrite: {type: boolean, default: false, description: Starts over from the branch as it is. For administrators.}
+    PublicKey:
+      type: object
+      required: [publicKey]
+      properties:
+        publicKey: {type: string}
+    SealingKey:
+      type: object
+      additionalProperties: false
+      properties:
+        sealingKey: {type: string}
+    RecoveryRequest:
+      type: object
+      additionalProperties: false
+      required: [url]
+      properties:
+        url: {type: string}
+        branch: {type: string, default: main}
+        folder: {type: string}
+        credentials: {type: string}
+        sealingKey: {type: string}
+    Recovery:
+      type: object
+      required: [commit, transaction, targets, rollouts]
+      properties:
+        commit: {type: string}
+        transaction: {type: integer, format: int64}
+        targets: {type: array, items: {type: string}}
+        rollouts: {type: array, items: {type: string}, description: A sentence for each rollout that was under way.}
+    Owner: {type: string, enum: [trimtab, git, environment]}
+    Authority:
+      type: object
+      required: [rules, overrides, values, more]
+      properties:
+        repository: {$ref: '#/components/schemas/AuthorityRepository'}
+        rules: {type: array, items: {$ref: '#/components/schemas/AuthorityRule'}, description: The first that covers a node decides.}
+        overrides: {type: array, items: {$ref: '#/components/schemas/AuthorityOverride'}}
+        values: {type: array, items: {$ref: '#/components/schemas/OwnedValue'}}
+        more: {type: boolean}
+    AuthorityRepository:
+      type: object
+      required: [name, url, branch, proposes]
+      properties:
+        name: {type: string}
+        url: {type: string}
+        branch: {type: string}
+        proposes: {type: boolean}
+    AuthorityRule:
+      type: object
+      required: [name, path, owner, latched]
+      properties:
+        name: {type: string}
+        path: {type: string}
+        owner: {$ref: '#/components/schemas/Owner'}
+        latched: {type: boolean}
+    AuthorityOverride:
+      type: object
+      required: [target, path, by, reason, until]
+      properties:
+        target: {type: string}
+        path: {type: string}
+        by: {type: string}
+        reason: {type: string}
+        until: {type: string, format: date-time}
+    OwnedValue:
+      type: object
+      required: [path, value, owner]
+      properties:
+        path: {type: string}
+        value: {type: string}
+        owner: {$ref: '#/components/schemas/Owner'}
+        rule: {type: string}
+        file: {type: string}
+        overriddenUntil: {type: string, format: date-time}
+    OverrideRequest:
+      type: object
+      additionalProperties: false
+      required: [reason, seconds]
+      properties:
+        path: {type: string, default: /}
+        reason: {type: string, minLength: 1, maxLength: 1000}
+        seconds: {type: integer, minimum: 1, maximum: 2592000}
     WorkflowPlan:
       type: object
       required: [status, transactions, assumed]

@@ -51,6 +51,8 @@ final class RefusalsTest {
             Map.entry(
                     "/api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci",
                     "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry("/api/v1/plans", "{'files': {'acme/traffic-class/x.yaml': 'traffic-class-id: x'}}"),
+            Map.entry("/api/v1/plans/apply", "{'revisions': {'acme': 0}, 'digest': ''}"),
             Map.entry("/api/v1/users", "{'name': 'x'}"),
             Map.entry("/api/v1/service-accounts", "{'name': 'x'}"),
             Map.entry("/api/v1/service-accounts/absent/tokens", "{'name': 'x'}"),
@@ -60,8 +62,8 @@ final class RefusalsTest {
             Map.entry("/api/v1/rollouts", "{'target': 'acme', 'deployment': 'x', 'version': '1.0.0'}"));
 
     /** What needs no credentials. */
-    private static final Pattern OPEN =
-            Pattern.compile("/|/portal.*|/openapi/ui/.*|/api/v1/(health|ready|live|login|logout|oidc/.*)");
+    private static final Pattern OPEN = Pattern.compile(
+            "/|/portal.*|/openapi/ui/.*|/api/v1/(health|ready|live|login|logout|oidc/.*|repositories/.*/webhook)");
 
     private static RestFixture rest;
     private static Map<String, String> badTokens;
@@ -114,6 +116,18 @@ final class RefusalsTest {
         "POST,   /api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci, 200, 404",
         "POST,   /api/v1/targets/acme/conditions?path=/,           200, 404",
         "GET,    /api/v1/targets/acme/url?path=/site,              200, 404",
+        "POST,   /api/v1/export,                                   200, 200",
+        "POST,   /api/v1/plans,                                    403, 422",
+        "POST,   /api/v1/plans/apply,                              409, 404",
+        "GET,    /api/v1/repositories,                             200, 200",
+        "POST,   /api/v1/repositories/absent/sync,                 404, 404",
+        "GET,    /api/v1/sealing-key,                              200, 200",
+        "GET,    /api/v1/sealing-key/private,                      403, 403",
+        "POST,   /api/v1/sealing-key/private,                      403, 403",
+        "POST,   /api/v1/recovery,                                 403, 403",
+        "GET,    /api/v1/targets/acme/authority,                   200, 404",
+        "POST,   /api/v1/targets/acme/overrides,                   403, 404",
+        "DELETE, /api/v1/targets/acme/overrides,                   403, 404",
         "GET,    /api/v1/targets/acme/accounting,                  200, 404",
         "GET,    /api/v1/targets/acme/drift,                       200, 404",
         "GET,    /api/v1/targets/probe/drift,                      404, 404",

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.audit.AuditSettings;
 import dev.trimtab.app.cluster.status.ClusterStatus;
+import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.identity.Identities;
@@ -168,6 +169,16 @@ final class RestFixture implements AutoCloseable {
                 new PickService(Plugins.NONE),
                 changeSets,
                 workflows,
+                GitOps.of(new GitOps.Parts(
+                        store,
+                        targets,
+                        models,
+                        authorizer,
+                        transactions,
+                        reads,
+                        workflows,
+                        folder,
+                        folder.resolve("git"))),
                 models,
                 authorizer,
                 new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),

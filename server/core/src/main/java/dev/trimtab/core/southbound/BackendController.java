@@ -28,10 +28,13 @@ import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +62,7 @@ final class BackendController implements Controller {
             LongFunction<Optional<CommittedTransaction>> log,
             InitialSync initialSync,
             Adoption adoption,
+            BiPredicate<TargetId, Path> environment,
             Supervisor supervisor,
             InstantSource clock,
             int reportedLeavesMax) {}
@@ -152,7 +156,7 @@ final class BackendController implements Controller {
                 shared.log(),
                 shared.clock());
         Backend backend = connect();
-        var drift = new DriftWatch(context, backend, backlog, shared.adoption());
+        var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
         watch = drift;
         previewer = new Previewer(id.name(), backend, held);
         Supervised driftCheck = shared.supervisor().start(drift);

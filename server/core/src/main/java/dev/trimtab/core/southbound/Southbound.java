@@ -29,6 +29,7 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -67,6 +69,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final LongFunction<Optional<CommittedTransaction>> log;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
+    private volatile BiPredicate<TargetId, Path> environment = (_, _) -> false;
     private volatile Adoption adoption = (target, _, _) -> {
         throw new IllegalStateException("nobody takes over what " + target + " has");
     };
@@ -148,6 +151,11 @@ public final class Southbound implements Backends, AutoCloseable {
     /** Says who makes transactions of what backends have; called before {@link #start}. */
     public void onAdoption(Adoption by) {
         adoption = by;
+    }
+
+    /** Says which leaves the environment owns: another value at a backend is no drift. */
+    public void leaveToEnvironment(BiPredicate<TargetId, Path> leaves) {
+        environment = leaves;
     }
 
     private synchronized List<BackendController> backends(TargetId target) {
@@ -313,6 +321,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 log,
                 initialSync,
                 (target, present, operations) -> adoption.commit(target, present, operations),
+                (target, leaf) -> environment.test(target, leaf),
                 supervisor,
                 clock,
                 reportedLeavesMax);

@@ -72,6 +72,11 @@ public final class Canonicalization {
         run.conversions.forEach(run::reportKept);
     }
 
+    /** Whether a command is this conversion, which changes no value. */
+    public static boolean isBy(Principal principal) {
+        return principal.equals(SERVER);
+    }
+
     private boolean commit() {
         Map<TargetId, Conversion> changing = new TreeMap<>(conversions);
         changing.values().removeIf(conversion -> conversion.tree.changed() == 0);

@@ -124,6 +124,17 @@ class DriftWatchTest {
     }
 
     @Test
+    void anotherValueOfALeafThatTheEnvironmentOwnsIsNoDrift() throws InterruptedException {
+        addTheDevice("report");
+        backends.getLast().configure("/ports/port[name=p1]/mtu", "9000");
+        assertThat(compare()).hasSize(1);
+
+        southbound.leaveToEnvironment((_, leaf) -> leaf.toString().endsWith("/mtu"));
+
+        assertThat(compare()).isEmpty();
+    }
+
+    @Test
     void aDriftCheckThatDiesIsReportedAndRestarted() throws InterruptedException {
         addTheDevice("report");
         compare();

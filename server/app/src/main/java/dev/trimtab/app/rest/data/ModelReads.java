@@ -2,6 +2,8 @@ package dev.trimtab.app.rest.data;
 
 import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
+import dev.trimtab.app.gitops.GitOps;
+import dev.trimtab.app.gitops.settings.Owner;
 import dev.trimtab.app.rest.http.ClientLeftException;
 import dev.trimtab.app.rest.http.EntityTag;
 import dev.trimtab.app.rest.http.Fingerprints;
@@ -29,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** GET and HEAD of the resources of models. */
 public final class ModelReads {
@@ -40,8 +43,11 @@ public final class ModelReads {
     private final ListPages pages;
     private final NodeUrls urls;
     private final Fingerprints fingerprints;
+    private final GitOps gitOps;
 
-    public ModelReads(Configurations configurations, ListPages pages, NodeUrls urls, Fingerprints fingerprints) {
+    public ModelReads(
+            Configurations configurations, ListPages pages, NodeUrls urls, Fingerprints fingerprints, GitOps gitOps) {
+        this.gitOps = gitOps;
         this.fingerprints = fingerprints;
         this.configurations = configurations;
         this.pages = pages;
@@ -65,6 +71,11 @@ public final class ModelReads {
                 .orElseGet(() -> EntityTag.ofTarget(visible, options));
         ctx.header("Vary", "Accept, Accept-Encoding, Authorization, Cookie, Origin")
                 .header("Cache-Control", "private, no-cache");
+        if (request.instance().schema().config()) {
+            List<Owner> owners = gitOps.authority(visible.view().snapshot().target())
+                    .owners(request.instance().path());
+            ctx.header("Trimtab-Authority", owners.stream().map(Owner::text).collect(Collectors.joining(", ")));
+        }
         boolean isKnown = false;
         if (!Configurations.isDraft(query)) {
             if (TagList.of(ctx, TagList.IF_MATCH)

@@ -2,6 +2,7 @@ package dev.trimtab.app.rest.http;
 
 import dev.trimtab.app.audit.AuditLog;
 import dev.trimtab.app.cluster.status.ClusterStatus;
+import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.app.start.Edges;
@@ -36,6 +37,7 @@ public record RestServices(
         PickService picks,
         ChangeSets changeSets,
         Workflows workflows,
+        GitOps gitOps,
         Models models,
         Authorizer authorizer,
         Backups backups,
@@ -57,6 +59,7 @@ public record RestServices(
                 core.picks(),
                 core.changeSets(),
                 core.workflows(),
+                core.gitOps(),
                 core.models(),
                 core.authorizer(),
                 core.backups(),

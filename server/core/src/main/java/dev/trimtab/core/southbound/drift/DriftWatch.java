@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +46,7 @@ public final class DriftWatch implements Controller {
     private final Backend backend;
     private final Backlog backlog;
     private final Adoption adoption;
+    private final BiPredicate<TargetId, Path> environment;
     private final TargetId target;
     private final Policy policy;
     private final Duration interval;
@@ -71,7 +73,14 @@ public final class DriftWatch implements Controller {
     /** Whether somebody has asked for a correction that is not confirmed yet. */
     private boolean isCorrecting;
 
-    public DriftWatch(Reconciler.Context context, Backend backend, Backlog backlog, Adoption adoption) {
+    /** The leaves of {@code environment} may have any value at the backend. */
+    public DriftWatch(
+            Reconciler.Context context,
+            Backend backend,
+            Backlog backlog,
+            Adoption adoption,
+            BiPredicate<TargetId, Path> environment) {
+        this.environment = environment;
         this.context = context;
         this.backend = backend;
         this.backlog = backlog;
@@ -273,7 +282,10 @@ public final class DriftWatch implements Controller {
     }
 
     private Duration settle(DriftCheck.Found compared, long doubts) {
-        List<Edit> edits = compared.edits();
+        List<Edit> edits = compared.edits().stream()
+                .filter(edit ->
+                        !(edit instanceof Edit.Put && edit.before() != null && environment.test(target, edit.path())))
+                .toList();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
         Drift before = found;
         List<Edit> unfit =

@@ -1,0 +1,85 @@
+package dev.trimtab.cli.gitops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code export DIR}. */
+@Command(
+        name = "export",
+        description =
+                "Writes configurations as YAML: a folder for each target, a file for each entry of an outermost list.",
+        footer = {
+            "",
+            "Secrets are sealed. In the folder of an exported target, files of entries that are gone are deleted."
+        })
+public final class ExportCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Parameters(index = "0", paramLabel = "DIR", description = "the folder; it is made if it is missing")
+    private Path folder = Path.of("");
+
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "only this target; may be repeated")
+    private List<String> targets = List.of();
+
+    public ExportCommand(Terminal terminal) {
+        this.terminal = terminal;
+        server = new ServerOptions(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        var files = new ConfigFolder(folder);
+        ObjectNode old = Files.exists(folder) ? files.read() : Json.object();
+        ObjectNode body = Json.object()
+                .set("files", ConfigFolder.only(old, target -> targets.isEmpty() || targets.contains(target)));
+        targets.forEach(body.putArray("targets")::add);
+        JsonNode export;
+        try (ApiClient api = server.connect()) {
+            export = api.send(
+                            new ApiRequest("POST", "/api/v1/export").body(body).longerBy(PlanCommand.LARGE))
+                    .body();
+        }
+        Set<String> exported =
+                export.path("targets").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        int changed = files.write(exported, export.path("files"), old);
+        export.path("masked")
+                .forEach(target -> terminal.warn("you may not reveal the secrets of " + Plain.of(target)
+                        + ": they stay as the files had them, or are written as (secret)"));
+        if (targets.isEmpty()) {
+            old.propertyStream()
+                    .map(file -> ConfigFolder.target(file.getKey()))
+                    .distinct()
+                    .filter(target -> !exported.contains(target))
+                    .forEach(target -> terminal.warn(
+                            "the folder " + target + " is of no target that you see; it is left as it is"));
+        }
+        terminal.out()
+                .println(folder + " has " + export.path("files").size() + " files of " + exported.size()
+                        + (exported.size() == 1 ? " target; " : " targets; ") + changed + " changed");
+        return ExitCode.OK;
+    }
+}

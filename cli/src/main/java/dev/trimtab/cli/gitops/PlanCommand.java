@@ -1,0 +1,113 @@
+package dev.trimtab.cli.gitops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.ChangePrinter;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code plan DIR}. */
+@Command(
+        name = "plan",
+        description =
+                "Shows what it would change to make the configuration that of the files in a folder, as export writes them.",
+        footer = {
+            "",
+            "Only targets that have files are compared. 'apply --plan FILE' makes a plan that was saved with --out."
+        })
+public final class PlanCommand implements Callable<Integer> {
+    /** More time for a request with many files. */
+    static final Duration LARGE = Duration.ofMinutes(10);
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final OutputOptions output;
+
+    @Parameters(index = "0", paramLabel = "DIR", description = "the folder")
+    private Path folder = Path.of("");
+
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "only this target; may be repeated")
+    private List<String> targets = List.of();
+
+    @Option(names = "--prune", description = "what the files lack is removed")
+    private boolean prune;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "saves the plan; its secrets stay sealed")
+    private @Nullable Path out;
+
+    @Option(names = "--exit-code", description = "ends with " + ExitCode.DIFFERENT + " if there is a difference")
+    private boolean exitCode;
+
+    public PlanCommand(Terminal terminal) {
+        this.terminal = terminal;
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ObjectNode files = ConfigFolder.only(
+                new ConfigFolder(folder).read(), target -> targets.isEmpty() || targets.contains(target));
+        for (String target : targets) {
+            if (ConfigFolder.only(files, target::equals).isEmpty()) {
+                throw new WrongInputException(folder + " has no files of target " + target);
+            }
+        }
+        if (files.isEmpty()) {
+            throw new WrongInputException(
+                    folder + " has no files of a target: expected a folder for each, as export writes them");
+        }
+        ObjectNode body = Json.object().put("prune", prune).set("files", files);
+        JsonNode plan;
+        try (ApiClient api = server.connect()) {
+            plan = api.send(new ApiRequest("POST", "/api/v1/plans").body(body).longerBy(LARGE))
+                    .body();
+        }
+        if (out != null) {
+            Files.writeString(out, SavedPlan.text(body, plan));
+        }
+        output.print(plan, () -> lines(plan));
+        return exitCode && plan.path("changed").asBoolean() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private List<String> lines(JsonNode plan) {
+        List<String> lines = new ArrayList<>(new ChangePrinter(terminal.ansi()).wouldChange(plan));
+        int kept = plan.path("keptCount").asInt();
+        if (kept > 0) {
+            lines.add("not in the files, and removed only with --prune:");
+            plan.path("kept")
+                    .forEach(place ->
+                            lines.add("  " + Plain.of(place.path("target")) + ": " + Plain.of(place.path("path"))));
+        }
+        if (kept > plan.path("kept").size()) {
+            lines.add("  and " + (kept - plan.path("kept").size()) + " more");
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,95 @@
+package dev.trimtab.cli.gitops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code recover URL}. */
+@Command(
+        name = "recover",
+        description =
+                "Restores a whole deployment from a Git repository into an empty server. For administrators only.")
+public final class RecoverCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final OutputOptions output;
+
+    @Parameters(index = "0", paramLabel = "URL", description = "the repository, as the server reaches it")
+    private String url = "";
+
+    @Option(names = "--branch", paramLabel = "NAME", description = "main when left out")
+    private String branch = "main";
+
+    @Option(names = "--folder", paramLabel = "PATH", description = "the folder in the repository")
+    private String folder = "";
+
+    @Option(
+            names = "--credentials",
+            paramLabel = "NAME",
+            description = "a folder in the server's folder of credentials")
+    private String credentials = "";
+
+    @Option(
+            names = "--sealing-key",
+            paramLabel = "FILE",
+            description = "as 'git key --save' wrote it; needed if there are secrets")
+    private @Nullable Path key;
+
+    public RecoverCommand(Terminal terminal) {
+        this.terminal = terminal;
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ObjectNode body = Json.object()
+                .put("url", url)
+                .put("branch", branch)
+                .put("folder", folder)
+                .put("credentials", credentials);
+        if (key != null) {
+            body.put("sealingKey", terminal.text(key));
+        }
+        try (ApiClient api = server.connect()) {
+            JsonNode result = api.send(new ApiRequest("POST", "/api/v1/recovery")
+                            .body(body)
+                            .longerBy(PlanCommand.LARGE))
+                    .body();
+            String targets = result.path("targets").valueStream().map(Plain::of).collect(Collectors.joining(", "));
+            output.print(
+                    result,
+                    () -> Stream.concat(
+                                    Stream.of(
+                                            targets.isEmpty()
+                                                    ? "nothing to restore"
+                                                    : "transaction " + result.path("transaction") + " restored "
+                                                            + targets + " from commit "
+                                                            + Plain.of(result.path("commit"))),
+                                    result.path("rollouts").valueStream().map(Plain::of))
+                            .toList());
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import { Component, inject, input, resource, signal } from '@angular/core';
+import { Git } from '../../api/git';
+import { Session } from '../../api/session';
+import { formatPath, Path } from '../../model/path';
+import { Attempt } from '../../ui/attempt';
+import { ownership } from '../../ui/owner';
+import { ProblemNote } from '../../ui/problem-note';
+
+/** Says of a node that Git owns where it is changed, and lets an administrator override that for a time. */
+@Component({
+  selector: 'tt-git-note',
+  imports: [ProblemNote],
+  template: `
+    @if (owned(); as owned) {
+      @if (owned.override; as override) {
+        <p class="card row">
+          <span class="grow"
+            >Git's authority is overridden until {{ time(override.until) }} by {{ override.by }}: {{ override.reason }}</span
+          >
+          @if (session.isAdministrator()) {
+            <button type="button" class="button" (click)="end(override.path)">End the override</button>
+          }
+        </p>
+      } @else if (owned.rule.owner === 'git') {
+        <div class="card stack">
+          <p class="row">
+            <span class="grow">
+              Git owns this. Change it in
+              @if (file.hasValue()) {
+                <code>{{ file.value() }}</code> of
+              }
+              <code>{{ owned.repository.url }}</code>.
+              @if (owned.repository.proposes) {
+                A change that you commit here is proposed as a branch.
+              }
+            </span>
+            @if (session.isAdministrator() && !isAsking()) {
+              <button type="button" class="button" (click)="isAsking.set(true)">Override</button>
+            }
+          </p>
+          @if (isAsking()) {
+            <form class="row" (submit)="$event.preventDefault(); begin(hours.value, reason.value)">
+              <input #reason class="input grow" aria-label="Reason" placeholder="Why" required maxlength="1000" />
+              <select #hours class="input short" aria-label="Time">
+                <option value="1">for an hour</option>
+                <option value="8">for 8 hours</option>
+                <option value="24">for a day</option>
+              </select>
+              <button class="button main" [disabled]="attempt.isBusy()">Override</button>
+            </form>
+          }
+        </div>
+      }
+    }
+    @if (attempt.failure(); as error) {
+      <tt-problem [error]="error" />
+    }
+  `,
+  styles: `
+    .card,
+    tt-problem {
+      margin-top: 16px;
+    }
+    span {
+      overflow-wrap: anywhere;
+    }
+    .input {
+      width: auto;
+    }
+  `,
+})
+export class GitNote {
+  private readonly git = inject(Git);
+  protected readonly session = inject(Session);
+  readonly target = input.required<string>();
+  readonly path = input.required<Path>();
+  protected readonly owned = ownership(this.target, this.path);
+  protected readonly isAsking = signal(false);
+  protected readonly attempt = new Attempt();
+  protected readonly file = resource({
+    params: () =>
+      this.owned()?.rule.owner === 'git' && this.path().length ? { target: this.target(), path: formatPath(this.path()) } : undefined,
+    loader: ({ params, abortSignal }) => this.git.file(params.target, params.path, abortSignal),
+  });
+
+  protected time(text: string): string {
+    return new Date(text).toLocaleString();
+  }
+
+  protected async begin(hours: string, reason: string): Promise<void> {
+    if (await this.attempt.run(() => this.git.override(this.target(), formatPath(this.path()), Number(hours) * 3600, reason)))
+      this.isAsking.set(false);
+  }
+
+  protected end(path: string): void {
+    void this.attempt.run(() => this.git.endOverride(this.target(), path));
+  }
+}

@@ -1,0 +1,57 @@
+import { Component, inject, resource } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { Git } from '../../api/git';
+import { Ago } from '../../ui/ago';
+import { Attempt } from '../../ui/attempt';
+import { Empty } from '../../ui/empty';
+import { Pill } from '../../ui/pill';
+import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
+
+/** The repositories: what has been seen, applied and written, what is wrong, and the latched values. */
+@Component({
+  selector: 'tt-git',
+  imports: [Ago, Empty, Pill, ProblemNote, RouterLink],
+  templateUrl: './git.html',
+  styles: `
+    .card,
+    tt-problem {
+      margin-top: 16px;
+    }
+    dl {
+      display: grid;
+      grid-template-columns: max-content minmax(0, 1fr);
+      gap: 5px 16px;
+    }
+    dt {
+      color: var(--soft);
+    }
+    dd,
+    li,
+    td,
+    p {
+      overflow-wrap: anywhere;
+    }
+    .wrong {
+      color: var(--bad);
+    }
+  `,
+})
+export class GitPage {
+  private readonly git = inject(Git);
+  protected readonly all = resource({ loader: ({ abortSignal }) => this.git.repositories(abortSignal) });
+  protected readonly attempt = new Attempt();
+
+  constructor() {
+    refresh(() => this.all.reload());
+  }
+
+  protected short(commit?: string): string {
+    return commit?.slice(0, 10) ?? 'nothing';
+  }
+
+  protected async sync(name: string): Promise<void> {
+    await this.attempt.run(() => this.git.sync(name));
+    this.all.reload();
+  }
+}

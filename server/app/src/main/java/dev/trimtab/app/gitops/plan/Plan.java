@@ -1,0 +1,54 @@
+package dev.trimtab.app.gitops.plan;
+
+import com.google.common.hash.Hashing;
+import dev.trimtab.app.gitops.files.FileException;
+import dev.trimtab.app.gitops.files.TargetFiles;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The way from the configuration to that of some files.
+ *
+ * @param revisions that the targets with operations have now; none for a target that the plan adds
+ * @param kept what the files lack, and a plan without pruning leaves
+ * @param files of each target, to name the place of a fault
+ */
+public record Plan(
+        List<Operation> operations,
+        Map<TargetId, Revision> revisions,
+        List<Failure.FailedPrecondition.Place> kept,
+        Map<TargetId, TargetFiles> files) {
+    /** Stands for the places that the plan changes. The values are not in it: some are secret. */
+    public String digest() {
+        var places = new StringBuilder();
+        operations.forEach(one -> places.append(one.getClass().getSimpleName())
+                .append(' ')
+                .append(one.target())
+                .append(one.path())
+                .append('\n'));
+        return Hashing.sha256().hashString(places, StandardCharsets.UTF_8).toString();
+    }
+
+    /** Each mistake with the file and the line that it comes from. */
+    public List<FileException.Fault> faults(List<Mistake> mistakes) {
+        return mistakes.stream().flatMap(mistake -> faults(mistake).stream()).toList();
+    }
+
+    private List<FileException.Fault> faults(Mistake mistake) {
+        TargetFiles its = files.get(mistake.target());
+        Path path = mistake.operation() > 0
+                ? operations.get(mistake.operation() - 1).path()
+                : Path.ROOT;
+        return its == null
+                ? List.of(new FileException.Fault(
+                        mistake.target().value(), 0, mistake.failure().message()))
+                : its.faults(mistake.failure(), path);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.trimtab.app.gitops.plan;
+
+import dev.trimtab.app.gitops.authority.Authorities;
+import dev.trimtab.app.gitops.authority.Authority;
+import dev.trimtab.app.gitops.files.FileException;
+import dev.trimtab.app.gitops.files.FileText;
+import dev.trimtab.app.gitops.files.LiveFiles;
+import dev.trimtab.app.gitops.files.Merge;
+import dev.trimtab.app.gitops.files.Operations;
+import dev.trimtab.app.gitops.files.SealingKeys;
+import dev.trimtab.app.gitops.files.TargetFiles;
+import dev.trimtab.app.gitops.latch.Observer;
+import dev.trimtab.app.gitops.settings.LatchPolicy;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.VisibleChanges;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Compares files with the configuration, as somebody may see it. Thread-safe. */
+public record Planner(
+        TransactionService transactions,
+        ReadService reads,
+        VisibleChanges visible,
+        Authorities authorities,
+        Observer observer,
+        SealingKeys keys) {
+    /**
+     * Makes a plan for the targets that have files. It is not validated yet.
+     *
+     * @param prunes whether what the files lack is removed
+     * @throws FileException with the files that cannot be read
+     */
+    public Plan plan(Principal principal, Map<String, FileText> files, boolean prunes) {
+        SortedMap<TargetId, Map<String, FileText>> folders = TargetFiles.byTarget(files);
+        if (folders.isEmpty()) {
+            throw new Failure.Malformed(
+                            Path.ROOT,
+                            "there are no files of a target: expected a folder for each, as export writes them")
+                    .asException();
+        }
+        var plan = new Plan(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new TreeMap<>());
+        Map<String, FileText> system = folders.remove(TargetId.SYSTEM);
+        if (system != null) {
+            add(reads.read(principal, Action.READ, TargetId.SYSTEM), system, prunes, plan);
+        }
+        Map<TargetId, Optional<TargetSnapshot>> changed = afterSystem(principal, plan);
+        List<FileException.Fault> faults = new ArrayList<>();
+        folders.forEach((target, its) -> {
+            try {
+                Optional<VisibleTarget> live = changed.containsKey(target)
+                        ? changed.get(target).flatMap(snapshot -> reads.with(principal, snapshot))
+                        : reads.find(principal, Action.READ, target);
+                add(
+                        live.orElseThrow(() -> new FileException(
+                                target.value(), 0, "there is no such target, and no file in system adds it")),
+                        its,
+                        prunes,
+                        plan);
+            } catch (FileException e) {
+                faults.addAll(e.faults());
+            }
+        });
+        if (!faults.isEmpty()) {
+            throw new FileException(faults);
+        }
+        plan.revisions()
+                .keySet()
+                .removeIf(target -> reads.find(principal, Action.READ, target).isEmpty());
+        return plan;
+    }
+
+    /** The targets that the plan's change of {@code system} adds, migrates or removes. */
+    private Map<TargetId, Optional<TargetSnapshot>> afterSystem(Principal principal, Plan plan) {
+        if (plan.operations().isEmpty()) {
+            return Map.of();
+        }
+        Preview preview = transactions.preview(new Command(principal, plan.operations()));
+        List<Mistake> mistakes = Stream.concat(preview.refused().stream(), preview.broken().stream())
+                .filter(mistake -> mistake.target().equals(TargetId.SYSTEM))
+                .toList();
+        if (!mistakes.isEmpty()) {
+            throw refusal(plan, new MistakesException(mistakes));
+        }
+        return preview.targets();
+    }
+
+    private void add(VisibleTarget target, Map<String, FileText> texts, boolean prunes, Plan plan) {
+        var live = new LiveFiles(target);
+        var files = new TargetFiles(live.target(), live.root(), texts, keys);
+        Authority authority = authorities.of(live.target());
+        List<Operation> operations = Operations.of(live, null, files, true, new Merge(place -> {
+            if (place.theirs() == null && !prunes) {
+                plan.kept().add(new Failure.FailedPrecondition.Place(live.target(), place.path()));
+                return Merge.Choice.OURS;
+            }
+            return isInsideItsStep(authority, live.target(), place) ? Merge.Choice.OURS : Merge.Choice.THEIRS;
+        }));
+        plan.files().put(live.target(), files);
+        plan.operations().addAll(operations);
+        if (!operations.isEmpty()) {
+            plan.revisions().put(live.target(), target.revision());
+        }
+    }
+
+    private boolean isInsideItsStep(Authority authority, TargetId target, Merge.Place place) {
+        LatchPolicy policy = authority.at(place.path()).latch();
+        BigDecimal latched = LatchPolicy.number(place.theirs());
+        if (policy == null || latched == null || place.ours() == null) {
+            return false;
+        }
+        try {
+            BigDecimal observed = observer.observed(policy, target, place.path());
+            return observed != null && policy.side(observed, latched) == 0;
+        } catch (FailureException _) {
+            return false; // the repository's state tells what is wrong with the policy
+        }
+    }
+
+    /** What a plan would change, without the values of secrets: a plan is saved and passed around. */
+    public SortedMap<TargetId, TargetChange> changes(Principal principal, Plan plan) {
+        SortedMap<TargetId, TargetChange> changes = new TreeMap<>();
+        if (!plan.operations().isEmpty()) {
+            var planning =
+                    new Principal(principal.subject(), principal.groups(), Authority.OF_PLAN, principal.origin());
+            try {
+                transactions
+                        .commit(new Command(planning, plan.operations(), "", "", plan.revisions(), true))
+                        .targets()
+                        .forEach((target, change) ->
+                                changes.put(target, visible.of(change, principal, target, Planner::withoutSecrets)));
+            } catch (MistakesException e) {
+                throw refusal(plan, e);
+            }
+        }
+        return changes;
+    }
+
+    private static Visibility withoutSecrets(Visibility seen) {
+        return new Visibility() {
+            @Override
+            public boolean visible(Path path) {
+                return seen.visible(path);
+            }
+
+            @Override
+            public boolean seesAllOf(Path path) {
+                return seen.seesAllOf(path);
+            }
+        };
+    }
+
+    /** What breaks the model is told with file and line; anything else stays what it is. */
+    public static RuntimeException refusal(Plan plan, MistakesException e) {
+        return e.failure() instanceof Failure.Invalid || e.failure() instanceof Failure.Malformed
+                ? new FileException(plan.faults(e.mistakes()))
+                : e;
+    }
+}

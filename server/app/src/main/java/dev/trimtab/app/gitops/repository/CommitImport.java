@@ -1,0 +1,307 @@
+package dev.trimtab.app.gitops.repository;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.git.Remote;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.app.gitops.authority.Authority;
+import dev.trimtab.app.gitops.files.FileException;
+import dev.trimtab.app.gitops.files.Layout;
+import dev.trimtab.app.gitops.files.LiveFiles;
+import dev.trimtab.app.gitops.files.Merge;
+import dev.trimtab.app.gitops.files.Operations;
+import dev.trimtab.app.gitops.files.TargetFiles;
+import dev.trimtab.app.gitops.files.Values;
+import dev.trimtab.app.gitops.plan.Plan;
+import dev.trimtab.app.gitops.settings.Owner;
+import dev.trimtab.app.gitops.settings.Repositories;
+import dev.trimtab.app.gitops.settings.RepositorySettings;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes one transaction of one commit. A target whose files are bad is left out, and the others go on. For one use. */
+final class CommitImport {
+    private static final int COMMENT_MAX = 1000;
+    private static final int NAME_MAX = 100;
+
+    private final Services services;
+    private final RepositorySettings repository;
+    private final Remote remote;
+    private final Position before;
+    private final Checkout checkout;
+    private final boolean isWhole;
+    private final Map<String, Checkout> bases = new HashMap<>();
+    private final Map<TargetId, List<FileException.Fault>> faults = new TreeMap<>();
+    private final Set<String> notApplied = new TreeSet<>();
+    private final Map<TargetId, Set<Path>> contested = new HashMap<>();
+
+    /** @param isWhole whether all files are compared, and not only those that the commit changes */
+    CommitImport(
+            Services services,
+            RepositorySettings repository,
+            Remote remote,
+            Position before,
+            Checkout checkout,
+            boolean isWhole) {
+        this.services = services;
+        this.repository = repository;
+        this.remote = remote;
+        this.before = before;
+        this.checkout = checkout;
+        this.isWhole = isWhole;
+    }
+
+    List<FileException.Fault> faults() {
+        return faults.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** The places that the commit changes although Trimtab owns them. */
+    Set<String> notApplied() {
+        return notApplied;
+    }
+
+    /** The tops of the files that have such places. */
+    Map<TargetId, Set<Path>> contested() {
+        return contested;
+    }
+
+    /**
+     * Commits the transaction together with the new position, which it gives.
+     *
+     * @param isNew false if the commit has been applied before, so that its author has no part in this
+     */
+    Position run(boolean isNew) throws BackendException {
+        RepositorySettings.Follow follow = Objects.requireNonNull(repository.follow());
+        Remote.Commit commit = remote.commit(checkout.commit());
+        // With the prefix, no author gets the roles that are bound to a user of the same name.
+        String author =
+                isNew ? cut(commit.author(), NAME_MAX) + " <" + cut(commit.email(), NAME_MAX) + ">" : repository.name();
+        var principal = new Principal(Follower.AUTHOR + author, Set.of(follow.role()), Authority.OF_GIT);
+        String id = "\n\nCommit: " + commit.id();
+        String comment = cut(
+                        isNew ? commit.message().strip() : "Bring the configuration in line with Git",
+                        COMMENT_MAX - id.length())
+                + id;
+        while (true) {
+            Plan plan = plan(principal);
+            Position after = after(plan);
+            if (plan.operations().isEmpty()) {
+                after.save(services.store(), repository.name());
+                return after;
+            }
+            try {
+                services.transactions()
+                        .commit(new Command(
+                                principal,
+                                plan.operations(),
+                                comment,
+                                "",
+                                Map.of(),
+                                false,
+                                after.changes(services.store(), repository.name())));
+                return after;
+            } catch (MistakesException e) {
+                refused(plan, e.mistakes());
+            } catch (FailureException e) {
+                if (!(e.failure() instanceof Failure.Malformed)) {
+                    throw e;
+                }
+                // Too many operations: the target with the most is left out.
+                TargetId largest = Collections.max(
+                                plan.operations().stream()
+                                        .collect(Collectors.groupingBy(Operation::target, Collectors.counting()))
+                                        .entrySet(),
+                                Map.Entry.comparingByValue())
+                        .getKey();
+                fault(largest, e.failure().message());
+            }
+        }
+    }
+
+    private static String cut(String text, int max) {
+        return text.length() <= max
+                ? text
+                : text.substring(0, Character.isHighSurrogate(text.charAt(max - 2)) ? max - 2 : max - 1) + "…";
+    }
+
+    /** A change can also break a target that it does not write, through a reference. Then it is not known which part does. */
+    private void refused(Plan plan, List<Mistake> mistakes) {
+        Set<TargetId> writers =
+                plan.operations().stream().map(Operation::target).collect(Collectors.toSet());
+        boolean namesWriter = mistakes.stream().map(Mistake::target).anyMatch(writers::contains);
+        for (TargetId target : writers) {
+            List<Mistake> its = mistakes.stream()
+                    .filter(mistake -> !namesWriter || mistake.target().equals(target))
+                    .map(this::withRole)
+                    .toList();
+            if (!its.isEmpty()) {
+                faults.put(target, plan.faults(its));
+            }
+        }
+    }
+
+    /** A target does not exist for a role without any right on it. */
+    private Mistake withRole(Mistake mistake) {
+        boolean isRight = mistake.failure() instanceof Failure.Denied || mistake.failure() instanceof Failure.NotFound;
+        return isRight
+                ? new Mistake(
+                        mistake.operation(),
+                        mistake.target(),
+                        new Failure.Denied("the role "
+                                + Objects.requireNonNull(repository.follow()).role() + " may not make this change: "
+                                + mistake.failure().message()))
+                : mistake;
+    }
+
+    private Plan plan(Principal principal) throws BackendException {
+        var plan = new Plan(new ArrayList<>(), Map.of(), List.of(), new TreeMap<>());
+        Set<TargetId> targets = new TreeSet<>(services.targetsOf(repository));
+        checkout.targets().stream()
+                .filter(target -> services.isIn(repository, target))
+                .forEach(targets::add);
+        Map<TargetId, Optional<TargetSnapshot>> changed = Map.of();
+        if (targets.remove(TargetId.SYSTEM)) {
+            add(TargetId.SYSTEM, services.targets().find(TargetId.SYSTEM).map(TargetView::snapshot), plan);
+        }
+        if (!plan.operations().isEmpty()) {
+            Preview preview = services.transactions().preview(new Command(principal, plan.operations()));
+            List<Mistake> mistakes = Stream.concat(preview.refused().stream(), preview.broken().stream())
+                    .filter(mistake -> mistake.target().equals(TargetId.SYSTEM))
+                    .toList();
+            if (mistakes.isEmpty()) {
+                changed = preview.targets();
+            } else {
+                refused(plan, mistakes);
+                plan.operations().clear();
+            }
+        }
+        for (TargetId target : targets) {
+            add(
+                    target,
+                    changed.getOrDefault(target, services.targets().find(target).map(TargetView::snapshot)),
+                    plan);
+        }
+        return plan;
+    }
+
+    private void add(TargetId target, Optional<TargetSnapshot> snapshot, Plan plan) throws BackendException {
+        boolean hasFiles = checkout.targets().contains(target);
+        if (faults.containsKey(target) || (snapshot.isEmpty() && !hasFiles)) {
+            return;
+        }
+        if (snapshot.isEmpty()) {
+            fault(target, "there is no such target");
+            return;
+        }
+        var live = LiveFiles.of(snapshot.get());
+        String baseCommit = before.base(target);
+        if (!hasFiles) {
+            if (!baseCommit.isEmpty() || !(repository.writesBack() || live.isEmpty())) {
+                fault(
+                        target,
+                        "the target has no files, so it is left as it is; to empty it, keep " + Layout.REST
+                                + " with {}");
+            }
+            return;
+        }
+        TargetFiles files = checkout.files(target, live.root());
+        String own =
+                target.equals(TargetId.SYSTEM) ? Layout.file(live.root(), Repositories.entry(repository.name())) : "";
+        if (!own.isEmpty()
+                && baseCommit.isEmpty()
+                && files.id(own) == null
+                && services.authorities().of(target).isLocked(Repositories.entry(repository.name()))) {
+            fault(target, "following would remove this repository: add its file " + own + ", as export writes it");
+            return;
+        }
+        TargetFiles base = baseCommit.isEmpty() ? null : base(baseCommit).files(target, live.root());
+        plan.files().put(target, files);
+        try {
+            Authority authority = services.authorities().of(target);
+            boolean isBehind = before.behind.containsKey(target.value());
+            plan.operations()
+                    .addAll(Operations.of(
+                            live,
+                            base,
+                            files,
+                            isWhole || isBehind,
+                            new Merge(place -> choice(live, authority, place, base == null))));
+        } catch (FileException e) {
+            faults.put(target, e.faults());
+        }
+    }
+
+    private Checkout base(String commit) throws BackendException {
+        if (!commit.equals(checkout.commit()) && !bases.containsKey(commit)) {
+            bases.put(commit, new Checkout(remote, services.keys(), commit));
+        }
+        return bases.getOrDefault(commit, checkout);
+    }
+
+    /** Git's values always count where it owns them. Elsewhere only what the commit has changed does, and at first what is missing here. */
+    private Merge.Choice choice(LiveFiles live, Authority authority, Merge.Place place, boolean isFirst) {
+        Path path = place.path();
+        if (authority.isLocked(path)) {
+            return Merge.Choice.THEIRS;
+        }
+        if (isFirst) {
+            return place.ours() == null ? Merge.Choice.THEIRS : Merge.Choice.DESCEND;
+        }
+        if (Values.same(place.base(), place.theirs())) {
+            return place.ours() == null || authority.override(path).isPresent()
+                    ? Merge.Choice.OURS
+                    : Merge.Choice.DESCEND;
+        }
+        if (!authority.at(path).acceptsCommits()) {
+            if (place.theirs() != null
+                    && place.ours() == null
+                    && authority.owners(path).contains(Owner.GIT)) {
+                return Merge.Choice.DESCEND;
+            }
+            notApplied.add(Position.leaf(live.target(), path));
+            contested.computeIfAbsent(live.target(), _ -> new HashSet<>()).add(Layout.top(live.root(), path));
+            return Merge.Choice.DESCEND;
+        }
+        JsonNode theirs = place.theirs();
+        boolean isOwnLatch =
+                theirs != null && theirs.asText().equals(before.proposed.get(Position.leaf(live.target(), path)));
+        return isOwnLatch ? Merge.Choice.OURS : Merge.Choice.THEIRS;
+    }
+
+    private void fault(TargetId target, String reason) {
+        faults.put(target, List.of(new FileException.Fault(target.value(), 0, reason)));
+    }
+
+    private Position after(Plan plan) {
+        Position after = before.copy();
+        after.isUnsigned = false;
+        after.behind.clear();
+        faults.keySet().forEach(target -> after.behind.put(target.value(), before.base(target)));
+        after.known.clear();
+        plan.files().keySet().forEach(target -> after.known.add(target.value()));
+        after.moveTo(checkout.commit());
+        return after;
+    }
+}

@@ -1,0 +1,197 @@
+package dev.trimtab.app.rest.gitops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.app.gitops.GitOps;
+import dev.trimtab.app.gitops.files.FileException;
+import dev.trimtab.app.gitops.files.FileText;
+import dev.trimtab.app.gitops.plan.Exporter;
+import dev.trimtab.app.gitops.plan.Plan;
+import dev.trimtab.app.gitops.plan.Planner;
+import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.http.Problem;
+import dev.trimtab.app.rest.http.ProblemException;
+import dev.trimtab.app.rest.http.Query;
+import dev.trimtab.app.rest.http.RestServices;
+import dev.trimtab.app.rest.http.RestSettings;
+import dev.trimtab.app.rest.http.WriteOptions;
+import dev.trimtab.app.rest.identity.SessionResource;
+import dev.trimtab.app.rest.transaction.Changes;
+import dev.trimtab.app.rest.transaction.TransactionJson;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.TargetId;
+import io.javalin.http.Context;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** {@code /api/v1/export} and {@code /api/v1/plans}. */
+public final class PlanResource {
+    private static final int LISTED_MAX = 100;
+
+    private final GitOps gitOps;
+    private final ReadService reads;
+    private final Changes changes;
+    private final RestSettings settings;
+
+    public PlanResource(RestServices services, Changes changes, RestSettings settings) {
+        this.gitOps = services.gitOps();
+        this.reads = services.reads();
+        this.changes = changes;
+        this.settings = settings;
+    }
+
+    public void export(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        JsonNode body = body(ctx, Map.of("targets", JsonNode::isArray, "files", JsonNode::isObject));
+        List<TargetId> named = body.path("targets")
+                .valueStream()
+                .map(name -> target(name.asText()))
+                .toList();
+        Exporter.Export export = gitOps.exporter().export(principal, named, files(body));
+        ObjectNode json = Json.object();
+        export.targets().stream().map(TargetId::value).forEach(json.putArray("targets")::add);
+        export.masked().stream().map(TargetId::value).forEach(json.putArray("masked")::add);
+        export.files().forEach(json.putObject("files")::put);
+        SessionResource.answer(ctx, json);
+    }
+
+    public void plan(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        JsonNode body = body(ctx, Map.of("files", JsonNode::isObject, "prune", JsonNode::isBoolean));
+        Planner planner = gitOps.planner();
+        Plan plan = withFaults(
+                () -> planner.plan(principal, files(body), body.path("prune").asBoolean()));
+        SortedMap<TargetId, TargetChange> planned = withFaults(() -> planner.changes(principal, plan));
+        ObjectNode json = Json.object().put("changed", !planned.isEmpty());
+        ArrayNode targets = json.putArray("targets");
+        planned.forEach((target, change) -> TransactionJson.change(
+                change,
+                targets.addObject()
+                        .put("target", target.value())
+                        .put("revision", change.revision().value())));
+        json.put("keptCount", plan.kept().size())
+                .set(
+                        "kept",
+                        Problem.places(plan.kept().stream().limit(LISTED_MAX).toList()));
+        ObjectNode revisions = json.put("digest", plan.digest()).putObject("revisions");
+        plan.revisions().forEach((target, revision) -> revisions.put(target.value(), revision.value()));
+        SessionResource.answer(ctx, json);
+    }
+
+    /** The plan is made again from its files. With the same revisions and the same places, it is the same plan. */
+    public void apply(Context ctx, Principal principal) {
+        WriteOptions options = WriteOptions.of(ctx, settings);
+        JsonNode body = body(
+                ctx,
+                Map.of(
+                        "files",
+                        JsonNode::isObject,
+                        "prune",
+                        JsonNode::isBoolean,
+                        "revisions",
+                        JsonNode::isObject,
+                        "digest",
+                        JsonNode::isTextual));
+        if (!body.has("digest") || !body.has("revisions")) {
+            throw Json.malformed("a plan has 'revisions' and a 'digest'");
+        }
+        body.path("revisions").forEachEntry((name, revision) -> {
+            long present =
+                    reads.read(principal, Action.READ, target(name)).revision().value();
+            if (present != revision.asLong(-1)) {
+                throw stale("target " + name + " is at revision " + present + ", the plan was made for revision "
+                        + revision);
+            }
+        });
+        Plan plan = withFaults(() ->
+                gitOps.planner().plan(principal, files(body), body.path("prune").asBoolean()));
+        boolean hasSameRevisions = plan.revisions().entrySet().stream()
+                .allMatch(
+                        one -> body.path("revisions").path(one.getKey().value()).asLong(-1)
+                                == one.getValue().value());
+        if (!hasSameRevisions || !plan.digest().equals(body.path("digest").asText())) {
+            throw stale("its files lead to other changes by now");
+        }
+        CommitResult result = withFaults(() -> {
+            try {
+                return changes.commit(new Changes.Request(principal, plan.operations(), plan.revisions(), options));
+            } catch (MistakesException e) {
+                throw Planner.refusal(plan, e);
+            }
+        });
+        changes.answerWithTransaction(ctx, principal, result, options);
+    }
+
+    private static RuntimeException stale(String reason) {
+        return new ProblemException(Problem.of(
+                409,
+                "stale-plan",
+                "The plan is stale",
+                "the plan is stale: " + reason + "; nothing was changed, make a new plan"));
+    }
+
+    /** Answers with the file and the line of everything that is wrong. */
+    static <T> T withFaults(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (FileException e) {
+            ArrayNode faults = Json.array();
+            e.faults().stream().limit(LISTED_MAX).forEach(fault -> {
+                ObjectNode one = faults.addObject().put("file", fault.file()).put("reason", fault.reason());
+                if (fault.line() > 0) {
+                    one.put("line", fault.line());
+                }
+            });
+            throw new ProblemException(
+                    Problem.of(422, "invalid-files", "Files are wrong", String.valueOf(e.getMessage()))
+                            .with("faults", faults));
+        }
+    }
+
+    /** Files can be far larger than what {@code Body} takes. */
+    private static JsonNode body(Context ctx, Map<String, Predicate<JsonNode>> members) {
+        JsonNode body = ctx.bodyAsBytes().length == 0 ? Json.object() : Json.read(ctx.bodyAsBytes());
+        if (!body.isObject()) {
+            throw Json.malformed("the body must be an object");
+        }
+        body.forEachEntry((name, value) -> {
+            if (!members.getOrDefault(name, _ -> false).test(value)) {
+                throw Json.malformed("'" + name + "' is unknown or has the wrong type; the members are "
+                        + new TreeSet<>(members.keySet()));
+            }
+        });
+        return body;
+    }
+
+    private static Map<String, FileText> files(JsonNode body) {
+        Map<String, FileText> files = new HashMap<>();
+        body.path("files").forEachEntry((name, text) -> {
+            if (!text.isTextual()) {
+                throw Json.malformed("each member of 'files' is the text of a file");
+            }
+            files.put(name, FileText.of(text.asText()));
+        });
+        return files;
+    }
+
+    static TargetId target(String name) {
+        try {
+            return new TargetId(name);
+        } catch (IllegalArgumentException _) {
+            throw new Failure.NotFound("target " + name + " does not exist").asException();
+        }
+    }
+}
