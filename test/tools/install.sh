@@ -34,6 +34,7 @@ BUBBLEWRAP=0.11.1
 LABEL_PROXY=0.16.0
 RUFF=0.14.5        # with it, the type checker:
 MYPY=1.18.2
+FLIT=3.12.0        # builds the Python client
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -246,7 +247,7 @@ build_prom-label-proxy() {
 install_prom-label-proxy() { cached prom-label-proxy $LABEL_PROXY build_prom-label-proxy; }
 
 install_ruff() {
-    pip_install ruff "ruff==$RUFF" "mypy==$MYPY" || return 1
+    pip_install ruff "ruff==$RUFF" "mypy==$MYPY" "flit_core==$FLIT" || return 1
     ln -sfn ../venv/bin/ruff "$tools/bin/ruff"
     ln -sfn ../venv/bin/mypy "$tools/bin/mypy"
     runs ruff "$tools/bin/ruff" --version

@@ -30,6 +30,8 @@ import dev.trimtab.cli.history.RollbackCommand;
 import dev.trimtab.cli.history.TransactionsCommand;
 import dev.trimtab.cli.history.WatchCommand;
 import dev.trimtab.cli.local.LocalCommands;
+import dev.trimtab.cli.loop.DialsCommand;
+import dev.trimtab.cli.loop.LoopsCommand;
 import dev.trimtab.cli.model.ModelsCommand;
 import dev.trimtab.cli.rollout.RolloutCommand;
 import dev.trimtab.cli.target.AccountingCommand;
@@ -171,6 +173,8 @@ public final class Main implements Callable<Integer> {
         commands.put("audit", () -> new AuditCommand(terminal));
         commands.put("workflows", () -> WorkflowsCommand.of(terminal));
         commands.put("rollout", () -> RolloutCommand.of(terminal));
+        commands.put("dials", () -> new DialsCommand(terminal));
+        commands.put("loops", () -> LoopsCommand.of(terminal));
         commands.put("watch", () -> new WatchCommand(terminal));
         commands.put("users", () -> AccountsCommand.users(terminal));
         commands.put("service-accounts", () -> AccountsCommand.serviceAccounts(terminal));

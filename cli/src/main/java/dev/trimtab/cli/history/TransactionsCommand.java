@@ -13,6 +13,7 @@ import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code transactions [N]}. */
+/** {@code transactions [[show] N]}. */
 @Command(
         name = "transactions",
         description =
@@ -36,8 +37,15 @@ public final class TransactionsCommand implements Callable<Integer> {
     @Mixin
     private final ServerOptions server;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "N", description = "the transaction to show")
-    private @Nullable Long index;
+    @Parameters(
+            arity = "0..2",
+            paramLabel = "[show] N",
+            hideParamSyntax = true,
+            description = "the transaction to show")
+    private List<String> words = List.of();
+
+    @Option(names = "--timeline", description = "with N: how long each stage took, up to the backends")
+    private boolean timeline;
 
     @Option(names = "--limit", paramLabel = "COUNT", defaultValue = "20", description = "how many at most; default 20")
     private int limit;
@@ -79,11 +87,16 @@ public final class TransactionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        String asked = String.join(" ", words);
+        if (!asked.matches("(show )?\\d+") && (timeline || !asked.isEmpty())) {
+            throw new WrongInputException("name one transaction by its number: transactions show N");
+        }
         try (ApiClient api = server.connect()) {
-            if (index != null) {
-                JsonNode one = api.send(ApiRequest.get("/api/v1/transactions/" + index))
+            if (!asked.isEmpty()) {
+                String url = "/api/v1/transactions/" + words.getLast();
+                JsonNode one = api.send(ApiRequest.get(timeline ? url + "/timeline" : url))
                         .body();
-                output.print(one, () -> details(one));
+                output.print(one, () -> timeline ? TimelineText.lines(one) : details(one));
             } else {
                 JsonNode list = new Pages(api, "/api/v1/transactions", "transactions")
                         .newest(limit, filters(), before, SHORT_PAGES_MAX);

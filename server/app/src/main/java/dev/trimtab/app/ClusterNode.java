@@ -15,6 +15,7 @@ import dev.trimtab.app.start.ClusterTls;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.app.telemetry.Instruments;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervisor;
@@ -33,15 +34,19 @@ final class ClusterNode {
     private final Consumer<String> say;
     private final RequestMemory memory = RequestMemory.ofHeap();
     private final Supervisor supervisor = new Supervisor();
+    private final Instruments instruments;
     private final LocalNode node;
     private final ClusterView view;
     private final GnmiFront gnmi;
     private final RestFront rest;
 
     /** Returns when its ports are open. It may be waiting for a cluster then, or catching up. What it starts goes into {@code parts}. */
-    ClusterNode(ServerConfig config, ClusterSettings cluster, Parts parts, Consumer<String> say) throws IOException {
+    ClusterNode(
+            ServerConfig config, ClusterSettings cluster, Parts parts, Instruments instruments, Consumer<String> say)
+            throws IOException {
         this.config = config;
         this.say = say;
+        this.instruments = instruments;
         var tls = new ClusterTls(cluster.tls());
         var store = RaftSettings.singleNode(config.data(), config.dataKey().readShared())
                 .withTimeouts(Server.START_MAX, config.limits().commitTimeout());
@@ -75,7 +80,8 @@ final class ClusterNode {
 
     private void lead(Standby standby, String member, Parts parts) throws IOException {
         standby.audit().searchAllNodesWith(view::searchAudit);
-        Edges edges = parts.keep(new Services(config, standby, new Services.Host(member, memory, view::status, say)))
+        Edges edges = parts.keep(new Services(
+                        config, standby, new Services.Host(member, memory, view::status, instruments, say)))
                 .edges();
         parts.keep(gnmi.serve(edges));
         parts.keep(rest.serve(edges));

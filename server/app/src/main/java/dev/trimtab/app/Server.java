@@ -10,7 +10,10 @@ import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.start.StartException;
+import dev.trimtab.app.telemetry.Instruments;
+import dev.trimtab.app.telemetry.TelemetrySettings;
 import dev.trimtab.core.encryption.DataKey;
+import io.javalin.util.JavalinException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,24 +37,38 @@ public final class Server implements AutoCloseable {
 
     private void open(ServerConfig config, Consumer<String> say) throws IOException {
         Path data = dataFolder(config.data());
+        Instruments instruments = openInstruments(config.telemetry(), data);
         if (config.cluster().isPresent()) {
-            var node = new ClusterNode(config, config.cluster().get(), parts, say);
+            var node = new ClusterNode(config, config.cluster().get(), parts, instruments, say);
             failure = node.failure();
             gnmiPort = node.gnmiPort();
             restPort = node.restPort();
         } else {
-            openSingleNode(config, data, say);
+            openSingleNode(config, data, instruments, say);
         }
     }
 
-    private void openSingleNode(ServerConfig config, Path data, Consumer<String> say) throws IOException {
+    private Instruments openInstruments(TelemetrySettings settings, Path data) {
+        Instruments instruments = parts.keep(new Instruments(settings));
+        try {
+            instruments.serve(settings, data);
+        } catch (JavalinException e) {
+            throw StartException.cannotListen(
+                    "the port for metrics", settings.metricsAddress(), settings.metricsPort(), e);
+        }
+        return instruments;
+    }
+
+    private void openSingleNode(ServerConfig config, Path data, Instruments instruments, Consumer<String> say)
+            throws IOException {
         Clock clock = Clock.systemUTC();
         Loading loading = parts.keep(new Loading(config, clock));
         RaftConfigStore store = openStore(config, data, say);
         Standby standby = parts.keep(new Standby(config, loading, store, clock));
         failure = store.failure();
+        store.onFsync(instruments.metrics()::fsync);
         var _ = failure.thenRun(standby.supervisor()::markDown);
-        var host = new Services.Host(NAME, RequestMemory.ofHeap(), () -> ClusterStatus.SINGLE_NODE, say);
+        var host = new Services.Host(NAME, RequestMemory.ofHeap(), () -> ClusterStatus.SINGLE_NODE, instruments, say);
         Edges edges = parts.keep(new Services(config, standby, host)).edges();
         standby.startControllers();
         gnmiPort = parts.keep(GnmiServer.start(config, edges)).port();

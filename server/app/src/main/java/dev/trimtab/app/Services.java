@@ -21,6 +21,8 @@ import dev.trimtab.app.southbound.GnmiConnector;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.app.telemetry.Instruments;
+import dev.trimtab.app.telemetry.Telemetry;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
@@ -73,7 +75,12 @@ final class Services implements AutoCloseable {
      * @param name of this node, noted with the mastership of each target
      * @param say gets the sentences that the operator must see
      */
-    record Host(String name, RequestMemory memory, Supplier<ClusterStatus> cluster, Consumer<String> say) {}
+    record Host(
+            String name,
+            RequestMemory memory,
+            Supplier<ClusterStatus> cluster,
+            Instruments instruments,
+            Consumer<String> say) {}
 
     /** Returns when they run. */
     Services(ServerConfig config, Standby standby, Host node) throws IOException {
@@ -137,6 +144,20 @@ final class Services implements AutoCloseable {
                         new CredentialFiles(config.credentials())),
                 models,
                 authorizer);
+        var telemetry = parts.keep(new Telemetry(
+                node.instruments(),
+                new Telemetry.Services(
+                        store,
+                        targets,
+                        models,
+                        authorizer,
+                        transactions,
+                        changeSets,
+                        workflows,
+                        standby.supervisor(),
+                        new CredentialFiles(config.credentials()),
+                        clock)));
+        southbound.observe(telemetry.applyObserver());
         return new Edges(
                 transactions,
                 reads,
@@ -172,7 +193,8 @@ final class Services implements AutoCloseable {
                 audit,
                 node.memory(),
                 standby.supervisor(),
-                node.cluster());
+                node.cluster(),
+                telemetry);
     }
 
     /** The functions of workflows that are written outside their engine. */

@@ -30,7 +30,8 @@ public record Login(String username, String secret, boolean isPassword, Optional
         Login read(String name) throws ProblemException;
     }
 
-    Optional<String> authorization() {
+    /** The value of the header {@code Authorization}; empty without a secret. */
+    public Optional<String> authorization() {
         return secret.isEmpty()
                 ? Optional.empty()
                 : Optional.of(username.isEmpty() ? "Bearer " + secret : "Basic " + basic());

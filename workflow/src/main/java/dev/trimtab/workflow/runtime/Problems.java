@@ -15,8 +15,11 @@ final class Problems {
             case Failure.NotFound _, Failure.UnknownNode _ -> Problem.standard("validation", 404, detail);
             case Failure.Malformed _ -> Problem.standard("validation", 400, detail);
             case Failure.Invalid _ -> Problem.standard("validation", 422, detail);
-            case Failure.Conflict _, Failure.FailedPrecondition _, Failure.KeyReused _ ->
-                Problem.standard("runtime", 409, detail);
+            case Failure.Conflict _,
+                    Failure.FailedPrecondition _,
+                    Failure.KeyReused _,
+                    Failure.GuardRail _,
+                    Failure.Proposed _ -> Problem.standard("runtime", 409, detail);
             case Failure.Unsupported _ -> Problem.standard("runtime", 501, detail);
             case Failure.Refused _ -> Problem.standard("communication", 502, detail);
             case Failure.Throttled _ -> Problem.standard("runtime", 429, detail);

@@ -172,6 +172,14 @@ public final class Workflows implements AutoCloseable {
                 .toList();
     }
 
+    /** The instances that have not ended, whoever may see them. For metrics. */
+    public List<Instance> unfinished() {
+        return instances.all().stream()
+                .map(Instances.Kept::instance)
+                .filter(instance -> instance.ended() == null)
+                .toList();
+    }
+
     /** Follows what becomes of the instances that {@code principal} may see. */
     public InstanceNews news(Principal principal) {
         return new InstanceNews(instances, runner::turns, () -> visibleTo(principal));

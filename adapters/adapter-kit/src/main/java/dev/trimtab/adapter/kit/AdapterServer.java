@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.grpc.GrpcServers;
@@ -65,7 +66,7 @@ public final class AdapterServer implements AutoCloseable {
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .permitKeepAliveTime(PROBES_MIN_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .addService(credentials.protect(GrpcServers.service(service)))
+                .addService(credentials.protect(SetTrace.around(GrpcServers.service(service))))
                 .addService(GrpcServers.service(health.getHealthService()))
                 .addService(credentials.protect(GrpcServers.service(ProtoReflectionServiceV1.newInstance())))
                 .addService(credentials.protect(GrpcServers.service(reflectionOfOldClients())))

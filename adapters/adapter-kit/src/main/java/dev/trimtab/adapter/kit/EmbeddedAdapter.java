@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.grpc.GrpcServers;
 import io.grpc.ServerServiceDefinition;
@@ -29,7 +30,7 @@ public final class EmbeddedAdapter implements AutoCloseable {
     }
 
     public ServerServiceDefinition service() {
-        return GrpcServers.service(service);
+        return SetTrace.around(GrpcServers.service(service));
     }
 
     @Override

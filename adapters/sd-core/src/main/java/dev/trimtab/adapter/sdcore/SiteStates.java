@@ -3,11 +3,13 @@ package dev.trimtab.adapter.sdcore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +59,7 @@ final class SiteStates {
                 copy(subscriber, seen, "ip-address", "connected", "last-connected");
             }
         });
+        countConnected(site, subscribers, state);
         ArrayNode unknown = state.putArray("trimtab-subscribers:unknown-subscriber");
         Optional<ImsiFormat> format = ImsiFormat.of(site.container("imsi-definition"));
         boolean isAlone = subscribers.entrySet().stream()
@@ -69,6 +72,37 @@ final class SiteStates {
             }
         });
         return state;
+    }
+
+    /** A slice of whose devices the cores tell nothing gets no number. */
+    private static void countConnected(ConfigNode site, Map<String, JsonNode> subscribers, ObjectNode state) {
+        Map<String, String> imsis = imsis(site);
+        Map<String, List<String>> members = new HashMap<>();
+        site.list("device-group", "device-group-id")
+                .forEach(group -> members.put(group.key("device-group-id"), enabled(group, "device", "device-id")));
+        for (ConfigNode slice : site.list("slice", "slice-id")) {
+            List<String> known = enabled(slice, "device-group", "device-group").stream()
+                    .flatMap(group -> members.getOrDefault(group, List.of()).stream())
+                    .distinct()
+                    .map(device -> subscribers.getOrDefault(imsis.getOrDefault(device, ""), MissingNode.getInstance()))
+                    .filter(subscriber -> subscriber.has("connected"))
+                    .map(subscriber -> subscriber.path("connected").asText())
+                    .toList();
+            if (!known.isEmpty()) {
+                state.withArrayProperty("slice")
+                        .addObject()
+                        .put("slice-id", slice.key("slice-id"))
+                        .putObject("trimtab-aether:measured")
+                        .put("connected-devices", known.size() - Collections.frequency(known, "No"));
+            }
+        }
+    }
+
+    private static List<String> enabled(ConfigNode parent, String list, String key) {
+        return parent.list(list, key).stream()
+                .filter(entry -> entry.isOn("enable"))
+                .map(entry -> entry.key(key))
+                .toList();
     }
 
     /** Whether an IMSI fits no site. It may be of another enterprise, unless the core serves this one only. */

@@ -20,6 +20,7 @@ public record Balancer(Trimtab trimtab, String target, String site, String slice
     /** The {@code max-step} of the loop's rule, in bits per second. */
     private static final long STEP = 10_000_000;
 
+    /** SD-Core takes whole Mbit/s. */
     private static final long GRAIN = 1_000_000;
 
     /** @param load bits per second of all its devices */
@@ -61,7 +62,7 @@ public record Balancer(Trimtab trimtab, String target, String site, String slice
             // Those that give come first: the others get no more than is free.
             groups.sort(Comparator.comparingLong(group -> wanted.applyAsLong(group) - group.limit()));
             for (Group group : groups) {
-                long most = Math.clamp(free / group.devices(), 0, STEP);
+                long most = Math.clamp(free / group.devices() / GRAIN * GRAIN, 0, STEP);
                 long step = Math.clamp(Math.max(GRAIN, wanted.applyAsLong(group)) - group.limit(), -STEP, most);
                 free -= step * group.devices();
                 String path = read.path() + Paths.entry("device-group", "device-group-id", group.name());

@@ -71,7 +71,10 @@ public final class GnmiServer implements AutoCloseable {
             BiFunction<Credentials, Origin, Principal> authenticator) {
         var memory = new MessageMemory(services.memory());
         return all.map(one -> ServerInterceptors.intercept(
-                        GrpcServers.service(one), memory, new AuthInterceptor(authenticator)))
+                        GrpcServers.service(one),
+                        memory,
+                        new AuthInterceptor(authenticator),
+                        new CallObserver(services.instruments())))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.app.gnmi;
 
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.app.telemetry.Instruments;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Southbound;
@@ -15,9 +16,16 @@ record GnmiServices(
         TransactionService transactions,
         Southbound southbound,
         RequestMemory memory,
-        Supervisor supervisor) {
+        Supervisor supervisor,
+        Instruments instruments) {
     static GnmiServices of(Edges core) {
         return new GnmiServices(
-                core.models(), core.reads(), core.transactions(), core.southbound(), core.memory(), core.supervisor());
+                core.models(),
+                core.reads(),
+                core.transactions(),
+                core.southbound(),
+                core.memory(),
+                core.supervisor(),
+                core.telemetry().instruments());
     }
 }

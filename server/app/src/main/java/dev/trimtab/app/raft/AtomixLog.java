@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,7 @@ final class AtomixLog implements ReplicatedLog {
     private final RaftSettings settings;
     private final Replica replica;
     private final DiskSpace space;
+    private final JournalFlush flush;
     private final RaftNode node;
     private final Proposer proposer;
     private final long generation;
@@ -30,12 +32,17 @@ final class AtomixLog implements ReplicatedLog {
         this.space = space;
         this.replica = Replica.open(data, settings);
         this.generation = showOrigin(data.origin());
-        var flush = new JournalFlush(space);
+        this.flush = new JournalFlush(space);
         var type =
                 new StorePrimitiveType(self -> new StoreService(self, replica, data.origin(), flush, settings.key()));
         this.node = RaftNode.open(
                 settings.withBounds(settings.bounds().withEntryBytesMax(entryBytesMax)), data.raft(), type, flush);
         this.proposer = new Proposer(node.client(), type, replica.view(), settings);
+    }
+
+    @Override
+    public void onFsync(LongConsumer observer) {
+        flush.observe(observer);
     }
 
     /** Readers see the origin until the log has an entry. Returns its checksum. */

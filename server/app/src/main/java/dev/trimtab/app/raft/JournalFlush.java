@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +34,16 @@ final class JournalFlush {
     private final DiskSpace space;
     private @Nullable RaftContext raft;
     private long durable;
+    private volatile LongConsumer observer = _ -> {};
 
     /** @param space is told when the log may have begun a file */
     JournalFlush(DiskSpace space) {
         this.space = space;
+    }
+
+    /** Says who is told how many nanoseconds each fsync of the state machine took. */
+    void observe(LongConsumer by) {
+        observer = by;
     }
 
     /** The context is made after the protocol that this class wraps, so it comes in later. */
@@ -54,7 +61,9 @@ final class JournalFlush {
         // said.
         long committed =
                 Math.min(context.getCommitIndex(), context.getLogWriter().getLastIndex());
+        long began = System.nanoTime();
         context.getLogWriter().flush();
+        observer.accept(System.nanoTime() - began);
         space.reserve();
         durable = Math.max(index, committed);
     }

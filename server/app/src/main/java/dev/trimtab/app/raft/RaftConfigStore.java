@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 
 /**
  * The store on a Raft log: that of a single node, or that of one member of a cluster.
@@ -84,6 +85,11 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
             data.close();
             throw e;
         }
+    }
+
+    /** Says who is told how many nanoseconds each fsync of the log took. */
+    public void onFsync(LongConsumer observer) {
+        log.onFsync(observer);
     }
 
     /** By which all that it writes is encrypted. */

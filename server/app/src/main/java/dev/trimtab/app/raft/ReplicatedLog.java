@@ -1,6 +1,7 @@
 package dev.trimtab.app.raft;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /** The port under {@link RaftConfigStore}: Atomix for a single node, Ratis for a cluster. Thread-safe. See ADR 58. */
 interface ReplicatedLog extends AutoCloseable {
@@ -23,6 +24,9 @@ interface ReplicatedLog extends AutoCloseable {
 
     /** Identifies the backup that this store was restored from; 0 if it was never restored. */
     long generation();
+
+    /** Says who is told how many nanoseconds each fsync took. A log whose library forces by itself tells nothing. */
+    default void onFsync(LongConsumer observer) {}
 
     /** Closes in bounded time. Operations that are under way have an unknown outcome. */
     @Override

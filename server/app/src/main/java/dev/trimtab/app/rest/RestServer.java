@@ -47,6 +47,8 @@ import dev.trimtab.app.rest.target.AccountingResource;
 import dev.trimtab.app.rest.target.DriftResource;
 import dev.trimtab.app.rest.target.ImportResource;
 import dev.trimtab.app.rest.target.TargetResource;
+import dev.trimtab.app.rest.telemetry.RequestObserver;
+import dev.trimtab.app.rest.telemetry.TelemetryRoutes;
 import dev.trimtab.app.rest.transaction.ChangeSetResource;
 import dev.trimtab.app.rest.transaction.Changes;
 import dev.trimtab.app.rest.transaction.PastResource;
@@ -167,6 +169,8 @@ public final class RestServer implements AutoCloseable {
         config.jetty.modifyHttpConfiguration(RestConnectors::configure);
         config.jetty.modifyServletContextHandler(
                 context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
+        config.jetty.modifyServletContextHandler(context -> context.addFilter(
+                new RequestObserver(services.telemetry().instruments()), "/*", EnumSet.of(DispatcherType.REQUEST)));
         config.jetty.modifyServletContextHandler(context ->
                 context.addFilter(new BodyMemory(services.memory()), "/*", EnumSet.of(DispatcherType.REQUEST)));
         config.jetty.modifyServer(server -> server.setErrorHandler(new JettyProblems()));
@@ -230,6 +234,7 @@ public final class RestServer implements AutoCloseable {
         changeSets(routes, session);
         workflows(routes, session);
         gitOps(routes, session);
+        TelemetryRoutes.add(routes, session, services, json);
         var events = new EventResource(
                 services.events(), services.workflows(), session, new EventJson(json), settings.heartbeat());
         routes.get("/api/v1/events", session.known(events::get));

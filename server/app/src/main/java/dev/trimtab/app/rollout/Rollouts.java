@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Rollouts for people. Each is an instance of the workflow {@code rollout}, and has its rights. Thread-safe. */
 public final class Rollouts {
-    private static final String WORKFLOW = "rollout";
+    public static final String WORKFLOW = "rollout";
 
     private final Workflows workflows;
     private final ReadService reads;

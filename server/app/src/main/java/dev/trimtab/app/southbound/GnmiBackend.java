@@ -2,6 +2,7 @@ package dev.trimtab.app.southbound;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import dev.trimtab.app.trace.Applying;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.codec.SetExtension;
@@ -136,7 +137,7 @@ final class GnmiBackend implements Backend {
         }
         SetResponse answer;
         try {
-            answer = gNMIGrpc.newBlockingStub(connection.channel())
+            answer = gNMIGrpc.newBlockingStub(Applying.traced(connection.channel()))
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .set(request);
         } catch (StatusRuntimeException e) {

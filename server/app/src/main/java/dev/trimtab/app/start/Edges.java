@@ -5,6 +5,7 @@ import dev.trimtab.app.cluster.status.ClusterStatus;
 import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
+import dev.trimtab.app.telemetry.Telemetry;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -41,4 +42,5 @@ public record Edges(
         AuditLog audit,
         RequestMemory memory,
         Supervisor supervisor,
-        Supplier<ClusterStatus> cluster) {}
+        Supplier<ClusterStatus> cluster,
+        Telemetry telemetry) {}

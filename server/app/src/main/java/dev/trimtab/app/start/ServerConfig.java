@@ -8,6 +8,7 @@ import dev.trimtab.app.plugin.PluginBounds;
 import dev.trimtab.app.plugin.PluginConfig;
 import dev.trimtab.app.plugin.PluginTls;
 import dev.trimtab.app.policy.OpaSettings;
+import dev.trimtab.app.telemetry.TelemetrySettings;
 import dev.trimtab.core.backup.BackupSchedule;
 import dev.trimtab.core.catalog.ModelBounds;
 import dev.trimtab.core.southbound.Southbound;
@@ -57,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  *     without the first the server decides by itself
  * @param cluster of a node of a cluster; {@code cluster-address}, without it the server is a single node
  * @param backups those that the server takes by itself; {@code backup-folder}, without it there are none
+ * @param telemetry metrics, the format of the log, and traces
  * @param limits the bounds
  */
 public record ServerConfig(
@@ -76,6 +78,7 @@ public record ServerConfig(
         Optional<OpaSettings> opa,
         Optional<ClusterSettings> cluster,
         Optional<BackupSchedule> backups,
+        TelemetrySettings telemetry,
         Limits limits) {
 
     /** As a browser sends it: without a default port, path or capital letters. */
@@ -223,6 +226,7 @@ public record ServerConfig(
                 settings.opa(),
                 ClusterSettings.read(settings),
                 settings.backups(Path.of(settings.text("data", "data"))),
+                settings.telemetry(),
                 new Limits(
                         settings.number("message-bytes-max", 4096, 1 << 30, 64 << 20),
                         settings.number("set-operations-max", 1, 1_000_000, 10_000),
@@ -357,6 +361,19 @@ public record ServerConfig(
                         + "', which is no address such as https://trimtab.example.org");
             }
             return Optional.ofNullable(url).map(URI::create);
+        }
+
+        TelemetrySettings telemetry() {
+            String format = text("log-format", "text");
+            if (!format.matches("text|json")) {
+                throw new StartException("setting log-format is '" + format + "'; it must be text or json");
+            }
+            return new TelemetrySettings(
+                    text("metrics-address", "127.0.0.1"),
+                    number("metrics-port", 0, 65535, 0),
+                    format.equals("json"),
+                    url("otlp-endpoint"),
+                    number("otlp-sample-percent", 0, 100, 100));
         }
 
         Optional<Tls> tls() {

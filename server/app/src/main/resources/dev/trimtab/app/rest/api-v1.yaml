@@ -24,6 +24,8 @@ tags:
   - {name: workflows, description: 'Procedures of several steps that the server runs.'}
   - {name: rollouts, description: 'New versions of a deployment, wave by wave.'}
   - {name: git, description: 'Configuration as files, repositories, and who owns which value.'}
+  - {name: telemetry, description: 'Measurements, metrics, and what monitoring systems ask.'}
+  - {name: loops, description: Programs that change settings inside guard rails.}
   - {name: models, description: The models that the server has loaded.}
   - {name: events, description: 'What happens, as it happens.'}
   - {name: audit, description: Who did or tried what.}
@@ -2019,6 +2021,210 @@ paths:
                         release: {type: string}
                         version: {type: integer, description: The newest cluster version that it knows.}
                         problem: {type: string, description: Empty if it has none.}
+  /metrics:
+    get:
+      operationId: getMetrics
+      tags: [telemetry]
+      summary: Read the server's metrics
+      description: For those who may read /system/targets.
+      responses:
+        <<: *read
+        '403': {$ref: '#/components/responses/Denied'}
+        '200':
+          description: In the text format of Prometheus.
+          content:
+            text/plain: {schema: {type: string}}
+  /api/v1/service-discovery:
+    get:
+      operationId: discoverServices
+      tags: [telemetry]
+      summary: List what Prometheus is to scrape
+      responses:
+        <<: *read
+        '200':
+          description: As http_sd_configs wants it; only what the caller may read.
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  title: ScrapeGroup
+                  type: object
+                  required: [targets, labels]
+                  properties:
+                    targets: {type: array, items: {type: string}}
+                    labels: {type: object, additionalProperties: {type: string}}
+  /api/v1/proxy-auth:
+    get:
+      operationId: authorizeForProxy
+      tags: [telemetry]
+      summary: Say who the caller is, and whose measurements they may see
+      parameters:
+        - {name: enterprise, in: query, description: Only this one., schema: {type: string}}
+      responses:
+        <<: *read
+        '403': {$ref: '#/components/responses/Denied'}
+        '200':
+          description: The caller may see at least one enterprise.
+          headers:
+            X-Trimtab-User: {description: 'The name, percent-encoded.', schema: {type: string}}
+            X-Trimtab-Enterprises: {description: With commas between them., schema: {type: string}}
+          content:
+            application/json:
+              schema:
+                title: ProxyCaller
+                type: object
+                required: [name, enterprises]
+                properties:
+                  name: {type: string}
+                  enterprises: {type: array, items: {type: string}}
+  /api/v1/transactions/{index}/timeline:
+    parameters: *index
+    get:
+      operationId: getTimeline
+      tags: [transactions]
+      summary: Read how long each stage of a transaction took
+      responses:
+        <<: *read-one
+        '200':
+          description: There are no stages for a transaction that is old, or that another process has committed.
+          content:
+            application/json:
+              schema:
+                title: Timeline
+                type: object
+                required: [transaction, stages]
+                properties:
+                  transaction: {type: integer, format: int64}
+                  trace: {type: string, description: The id of its trace.}
+                  stages:
+                    type: array
+                    items:
+                      title: TimelineStage
+                      type: object
+                      required: [stage, time, start-ms, duration-ms]
+                      properties:
+                        stage: {type: string, enum: [authorize, queue, validate, commit, apply, request]}
+                        time: {type: string, format: date-time}
+                        start-ms: {type: number, description: After the start of the first stage.}
+                        duration-ms: {type: number}
+                        target: {type: string}
+                        backend: {type: string}
+                        outcome: {type: string, description: 'applied, refused, unreachable, or the status of a request.'}
+                        detail: {type: string, description: Method and host of a request.}
+  /api/v1/targets/{target}/dials:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listDials
+      tags: [telemetry]
+      summary: List measurements with their age
+      parameters:
+        - {name: path, in: query, description: Only those at and below this node., schema: {type: string}}
+        - {name: lists, in: query, description: Whether also those in lists below it., schema: {type: boolean, default: true}}
+      responses:
+        <<: *read-one
+        '200':
+          description: At most 10,000 of those that the caller may read.
+          content:
+            application/json:
+              schema:
+                title: Dials
+                type: object
+                required: [dials, more]
+                properties:
+                  more: {type: boolean}
+                  dials:
+                    type: array
+                    items:
+                      title: Dial
+                      type: object
+                      required: [dial, path, status]
+                      properties:
+                        dial: {type: string}
+                        path: {type: string}
+                        status: {type: string, enum: [ok, unavailable, failed], description: How the last query went.}
+                        units: {type: string}
+                        value: {description: The last number or boolean that is known.}
+                        time: {type: string, format: date-time, description: When it was read.}
+                        age: {type: number, description: Seconds since then.}
+                        setting:
+                          title: DialSetting
+                          type: object
+                          required: [path, value]
+                          properties:
+                            path: {type: string}
+                            value: {type: string}
+  /api/v1/targets/{target}/dials/history:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getDialHistory
+      tags: [telemetry]
+      summary: Read the past of one measurement
+      parameters:
+        - {name: path, in: query, required: true, description: The leaf., schema: {type: string}}
+        - {name: minutes, in: query, description: How far back., schema: {type: integer, minimum: 1, maximum: 10080, default: 60}}
+      responses:
+        <<: *read-one
+        '200':
+          description: About 120 points, the oldest first.
+          content:
+            application/json:
+              schema:
+                title: DialHistory
+                type: object
+                required: [path, points]
+                properties:
+                  path: {type: string}
+                  points:
+                    type: array
+                    items:
+                      title: DialPoint
+                      type: object
+                      required: [time, value]
+                      properties:
+                        time: {type: string, format: date-time}
+                        value: {type: number}
+  /api/v1/loops:
+    get:
+      operationId: listLoops
+      tags: [loops]
+      summary: List the control loops
+      responses:
+        <<: *read
+        '200':
+          description: Those that the caller may see, by name.
+          content:
+            application/json:
+              schema:
+                title: Loops
+                type: object
+                required: [loops]
+                properties:
+                  loops: {type: array, items: {$ref: '#/components/schemas/Loop'}}
+  /api/v1/loops/{name}:
+    parameters: &loop
+      - {name: name, in: path, required: true, description: The loop's service account., schema: {type: string}}
+    get:
+      operationId: getLoop
+      tags: [loops]
+      summary: Read what a loop did, and what holds it back
+      responses:
+        <<: *read-one
+        '200':
+          description: The loop with its changes, refusals, holds and proposals.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Loop'}}
+  /api/v1/loops/{name}/release:
+    parameters: *loop
+    post:
+      operationId: releaseLoop
+      tags: [loops]
+      summary: End the holds that changes of others have put on a loop
+      responses:
+        <<: *read-one
+        '204': {description: It has no holds.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/controllers:
     get:
       operationId: listControllers
@@ -2357,6 +2563,41 @@ components:
               since: {type: string, format: date-time}
               reason: {type: string, description: In the system's own words where it gave any.}
               address: {type: string}
+    Loop:
+      type: object
+      description: Its entry in /system/loops, with what the server knows of it.
+      required: [name, mode, target, waiting]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        mode: {type: string, enum: [active, propose, paused]}
+        target: {type: array, items: {type: string}}
+        waiting: {type: integer, description: How many proposals wait.}
+        changes: {type: array, description: The newest 20., items: {$ref: '#/components/schemas/Transaction'}}
+        proposals: {type: array, description: For its reviewers., items: {$ref: '#/components/schemas/ChangeSet'}}
+        holds:
+          type: array
+          items:
+            title: LoopHold
+            type: object
+            required: [target, path, by, until]
+            properties:
+              target: {type: string}
+              path: {type: string}
+              by: {type: string}
+              until: {type: string, format: date-time}
+        refusals:
+          type: array
+          description: The newest 20 that differ.
+          items:
+            title: LoopRefusal
+            type: object
+            required: [time, reason, rule, detail]
+            properties:
+              time: {type: string, format: date-time}
+              reason: {type: string, enum: [paused, not-owned, held, stopped, value, range, step, too-soon]}
+              rule: {type: string}
+              detail: {type: string}
     Accounting:
       type: object
       required: [known, remarks]

@@ -2,6 +2,8 @@ package dev.trimtab.app.gnmi;
 
 import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.app.telemetry.Instruments;
+import dev.trimtab.app.telemetry.TelemetrySettings;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -91,7 +93,13 @@ final class GnmiFixture implements AutoCloseable {
         southbound = new Southbound(store, targets, connector, clock, "test");
         southbound.start();
         var services = new GnmiServices(
-                models, new ReadService(targets, authorizer), transactions, southbound, memory, supervisor);
+                models,
+                new ReadService(targets, authorizer),
+                transactions,
+                southbound,
+                memory,
+                supervisor,
+                new Instruments(TelemetrySettings.DEFAULT));
         server = new GnmiServer(settings, services, this::authenticate, clock);
         server.start();
     }

@@ -17,6 +17,9 @@ import dev.trimtab.app.rest.http.RestSettings;
 import dev.trimtab.app.start.Proxies;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.app.telemetry.Instruments;
+import dev.trimtab.app.telemetry.Telemetry;
+import dev.trimtab.app.telemetry.TelemetrySettings;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -54,6 +57,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
@@ -123,6 +127,7 @@ final class RestFixture implements AutoCloseable {
     private final TransactionService transactions;
     private final Workflows workflows;
     private final RestServer server;
+    private final Telemetry telemetry;
     private final HttpClient client = HttpClient.newHttpClient();
     private final Identities identities;
     private final AuditLog audit;
@@ -157,6 +162,19 @@ final class RestFixture implements AutoCloseable {
         workflows = new Workflows(
                 new WorkflowServices(store, targets, transactions, reads, _ -> false, clock), models, authorizer);
         workflows.start();
+        telemetry = new Telemetry(
+                new Instruments(TelemetrySettings.DEFAULT),
+                new Telemetry.Services(
+                        store,
+                        targets,
+                        models,
+                        authorizer,
+                        transactions,
+                        changeSets,
+                        workflows,
+                        supervisor,
+                        Login.Source.NONE,
+                        clock));
         var services = new RestServices(
                 identities,
                 Optional.empty(),
@@ -185,7 +203,8 @@ final class RestFixture implements AutoCloseable {
                 new AnsweringBackends(),
                 memory,
                 supervisor,
-                () -> ClusterStatus.SINGLE_NODE);
+                () -> ClusterStatus.SINGLE_NODE,
+                telemetry);
         var settings = new RestSettings(
                 "127.0.0.1",
                 0,
@@ -423,6 +442,7 @@ final class RestFixture implements AutoCloseable {
 
     @Override
     public void close() {
+        telemetry.close();
         server.close();
         workflows.close();
         transactions.close();

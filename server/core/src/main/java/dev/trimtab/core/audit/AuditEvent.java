@@ -44,7 +44,7 @@ public record AuditEvent(
 
         public static Outcome of(Failure failure) {
             return switch (failure) {
-                case Failure.Denied _, Failure.Unauthenticated _, Failure.Throttled _ -> DENIED;
+                case Failure.Denied _, Failure.Unauthenticated _, Failure.Throttled _, Failure.GuardRail _ -> DENIED;
                 case Failure.OutcomeUnknown _ -> UNKNOWN;
                 default -> FAILED;
             };

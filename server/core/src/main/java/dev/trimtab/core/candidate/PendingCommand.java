@@ -28,7 +28,19 @@ public record PendingCommand(
         Map<TargetId, DecodedSteps> decoded,
         Answers answers,
         BooleanSupplier abandoned,
-        CompletableFuture<CommitResult> result) {
+        CompletableFuture<CommitResult> result,
+        Stopwatch stopwatch) {
+    /** A command whose stages nobody looks at. */
+    public PendingCommand(
+            Command command,
+            IdempotencyKey key,
+            Map<TargetId, DecodedSteps> decoded,
+            Answers answers,
+            BooleanSupplier abandoned,
+            CompletableFuture<CommitResult> result) {
+        this(command, key, decoded, answers, abandoned, result, new Stopwatch());
+    }
+
     /** The answer to a command that was not proposed in time. */
     public static final Failure GIVEN_UP = new Failure.Unavailable("the store", Duration.ofSeconds(1));
 

@@ -6,8 +6,11 @@ import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -68,6 +71,24 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                         ? new Operation.Replace(target, path, value)
                         : change.operation())
                 .toList();
+    }
+
+    boolean hasSameChanges(ChangeSet other) {
+        return Arrays.equals(
+                ChangeSetCodec.encode(other),
+                ChangeSetCodec.encode(
+                        new ChangeSet(other.id, other.title, other.created, other.edited, next, changes)));
+    }
+
+    boolean sharesPlaceWith(ChangeSet other) {
+        return !Collections.disjoint(places(), other.places());
+    }
+
+    private Set<Map.Entry<TargetId, Path>> places() {
+        return changes.stream()
+                .map(change -> Map.entry(
+                        change.operation().target(), change.operation().path()))
+                .collect(Collectors.toSet());
     }
 
     ChangeSet titled(String other) {

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,10 @@ public final class ChangeSets {
     /** How often something is done anew because another request was faster. */
     private static final int ATTEMPTS = 20;
 
+    /** Begins the owner of a loop's proposals. No principal has such a name, so not even the loop can edit them. */
+    private static final String PROPOSALS = "\0loop ";
+
+    private volatile Function<Principal, List<String>> reviewed = _ -> List.of();
     private final Drafts drafts;
     private final TransactionService transactions;
     private final ReadService reads;
@@ -88,7 +93,65 @@ public final class ChangeSets {
     }
 
     private Optional<Draft> draftIfAny(Principal owner, String id) {
-        return drafts.find(owner.subject(), id, clock.instant()).map(draft -> reviews.seen(owner, draft));
+        return drafts.find(owner.subject(), id, clock.instant())
+                .or(() -> reviewed.apply(owner).stream()
+                        .flatMap(loop -> drafts.find(PROPOSALS + loop, id, clock.instant()).stream())
+                        .findFirst())
+                .map(draft -> reviews.seen(owner, draft));
+    }
+
+    /** Says of which loops a principal may see, commit and discard the proposals, as if they were its own change sets. */
+    public void shareProposals(Function<Principal, List<String>> loopsOfReviewer) {
+        reviewed = loopsOfReviewer;
+    }
+
+    /**
+     * Keeps a loop's change for its reviewers. It replaces the loop's earlier proposals for the same leaves; an equal one stays as it is.
+     *
+     * @param operations one for each leaf
+     */
+    public ChangeSet propose(Principal loop, String comment, List<Operation> operations) {
+        String owner = PROPOSALS + loop.subject();
+        Instant now = clock.instant();
+        String title = comment.substring(0, Math.min(comment.length(), TITLE_CHARS_MAX));
+        ChangeSet set = with(loop, new ChangeSet(newId(), title, now, now, 1, List.of()), operations);
+        for (Draft earlier : drafts.of(owner, now)) {
+            if (earlier.set().hasSameChanges(set)) {
+                return earlier.set();
+            }
+            if (earlier.set().sharesPlaceWith(set)) {
+                drafts.remove(earlier);
+            }
+        }
+        if (waiting(loop.subject()) >= SETS_MAX) {
+            throw full(SETS_MAX + " proposals of loop " + loop.subject() + " wait already, and more are not allowed");
+        }
+        checkBounds(owner, set, ChangeSetCodec.encode(set).length);
+        drafts.create(owner, set, now);
+        return set;
+    }
+
+    /** A loop's proposals as a reviewer sees them, the oldest first. The caller knows that it is one. */
+    public List<ChangeSet> proposals(Principal reviewer, String loop) {
+        return drafts.of(PROPOSALS + loop, clock.instant()).stream()
+                .map(draft -> reviews.seen(reviewer, draft).set())
+                .toList();
+    }
+
+    /** How many proposals of a loop wait. */
+    public int waiting(String loop) {
+        return drafts.versions(PROPOSALS + loop, clock.instant()).size();
+    }
+
+    /** Whether a command is the commit of one of a loop's proposals. */
+    public static boolean commitsProposal(Command command, String loop) {
+        return command.records().stream().anyMatch(record -> record.key().startsWith(Drafts.prefix(PROPOSALS + loop)));
+    }
+
+    private String newId() {
+        byte[] id = new byte[ID_BYTES];
+        random.nextBytes(id);
+        return HexFormat.of().formatHex(id);
     }
 
     /**
@@ -102,9 +165,7 @@ public final class ChangeSets {
         if (versions(owner).size() >= SETS_MAX) {
             throw full("you have " + SETS_MAX + " change sets, and more are not allowed; commit or delete one first");
         }
-        byte[] id = new byte[ID_BYTES];
-        random.nextBytes(id);
-        var set = new ChangeSet(HexFormat.of().formatHex(id), title, now, now, 1, List.of());
+        var set = new ChangeSet(newId(), title, now, now, 1, List.of());
         drafts.create(owner.subject(), set, now);
         return set;
     }
@@ -149,14 +210,19 @@ public final class ChangeSets {
     /** Removes those of a user who is gone, so that the next user with this name does not get them. */
     public void discardAll(String owner) {
         drafts.of(owner, clock.instant()).forEach(drafts::remove);
+        drafts.of(PROPOSALS + owner, clock.instant()).forEach(drafts::remove);
     }
 
     private ChangeSet edit(Principal owner, String id, UnaryOperator<ChangeSet> change) {
         for (int i = 0; i < ATTEMPTS; i++) {
             Draft draft = draft(owner, id);
+            if (!draft.record().key().startsWith(Drafts.prefix(owner.subject()))) {
+                throw new Failure.FailedPrecondition("change set " + id + " is a loop's proposal; commit or discard it")
+                        .asException();
+            }
             ChangeSet next = change.apply(draft.set()).editedAt(clock.instant());
             byte[] text = ChangeSetCodec.encode(next);
-            checkBounds(owner, next, text.length);
+            checkBounds(owner.subject(), next, text.length);
             if (drafts.replace(draft, text)) {
                 return next;
             }
@@ -168,7 +234,7 @@ public final class ChangeSets {
         return new Failure.Unavailable("the change set", Duration.ofSeconds(1)).asException();
     }
 
-    private void checkBounds(Principal owner, ChangeSet set, int bytes) {
+    private void checkBounds(String owner, ChangeSet set, int bytes) {
         if (set.changes().size() > OPERATIONS_MAX) {
             throw full("a change set has at most " + OPERATIONS_MAX + " operations; commit what is in it first");
         }
@@ -176,7 +242,7 @@ public final class ChangeSets {
             throw full("the change set would have " + bytes + " bytes with the values that stand there now; at most "
                     + BYTES_MAX + " are allowed, so commit what is in it first, or change less at once");
         }
-        if (drafts.bytesBeside(owner.subject(), set.id(), clock.instant()) + bytes > BYTES_TOGETHER_MAX) {
+        if (drafts.bytesBeside(owner, set.id(), clock.instant()) + bytes > BYTES_TOGETHER_MAX) {
             throw full("your change sets have at most " + BYTES_TOGETHER_MAX
                     + " bytes together, with the values that stand there now; commit or delete one first");
         }

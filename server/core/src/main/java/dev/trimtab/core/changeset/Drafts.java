@@ -85,7 +85,7 @@ final class Drafts {
     }
 
     /** No owner's name leads to the change sets of another one: what could end it is escaped. */
-    private static String prefix(String owner) {
+    static String prefix(String owner) {
         return KEYS + URLEncoder.encode(owner, StandardCharsets.UTF_8) + "/";
     }
 

@@ -52,6 +52,7 @@ final class Builders {
             if (pending.isGivenUp()) {
                 return Optional.empty();
             }
+            pending.stopwatch().begun();
             NormalizedNode system = trees.require(TargetId.SYSTEM).ground().root();
             Candidate candidate =
                     new CandidateBuilder(catalogs, trees, pending).build().withoutIdle();
@@ -60,6 +61,7 @@ final class Builders {
             List<RecordChange> records = new ArrayList<>(pending.command().records());
             checks.forEach(check -> records.addAll(check.check(write)));
             if (!pending.command().dryRun() && candidate.changesAnything()) {
+                pending.stopwatch().validated();
                 return Optional.of(Built.of(candidate, records, now));
             }
             return reply(Reply.of(pending, new CommitResult(0, now, candidate.changes())));

@@ -132,9 +132,9 @@ public final class ReadService {
                 .toList();
     }
 
-    /** Whether a target has a backend, which may report its state. */
+    /** Whether a target has a backend or dials, which may report its state. */
     public boolean hasBackend(TargetId target) {
-        return !targets.backends(target).isEmpty();
+        return !targets.backends(target).isEmpty() || targets.isReported(target);
     }
 
     /** The targets that have one, whoever may see them. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Remark;
@@ -65,7 +66,8 @@ final class BackendController implements Controller {
             BiPredicate<TargetId, Path> environment,
             Supervisor supervisor,
             InstantSource clock,
-            int reportedLeavesMax) {}
+            int reportedLeavesMax,
+            ApplyObserver observer) {}
 
     BackendController(TargetSettings settings, String name, TargetState state, Shared shared) {
         this.id = new BackendId(settings.target(), name);
@@ -154,7 +156,8 @@ final class BackendController implements Controller {
                 accounting,
                 shared.releases(),
                 shared.log(),
-                shared.clock());
+                shared.clock(),
+                shared.observer());
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
         watch = drift;

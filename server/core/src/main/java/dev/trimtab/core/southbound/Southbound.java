@@ -4,6 +4,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Remark;
 import dev.trimtab.core.southbound.drift.Adoption;
@@ -77,6 +78,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final Deque<Supervised> shared = new ConcurrentLinkedDeque<>();
 
     private volatile Supervisor supervisor = new Supervisor();
+    private volatile ApplyObserver observer = ApplyObserver.NONE;
     private long seen;
     private volatile boolean closed;
 
@@ -146,6 +148,11 @@ public final class Southbound implements Backends, AutoCloseable {
     /** The configurations of which backends may hold something. Known when the transaction service has started. */
     public Collection<TargetSnapshot> held() {
         return holdings.all();
+    }
+
+    /** Says who hears of each change that is sent; called before {@link #start}. */
+    public void observe(ApplyObserver by) {
+        observer = by;
     }
 
     /** Says who makes transactions of what backends have; called before {@link #start}. */
@@ -324,7 +331,8 @@ public final class Southbound implements Backends, AutoCloseable {
                 (target, leaf) -> environment.test(target, leaf),
                 supervisor,
                 clock,
-                reportedLeavesMax);
+                reportedLeavesMax,
+                observer);
         List<BackendController> backends = settings.backends().keySet().stream()
                 .map(name -> new BackendController(settings, name, state, common))
                 .toList();

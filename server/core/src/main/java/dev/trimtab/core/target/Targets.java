@@ -172,6 +172,11 @@ public final class Targets {
         });
     }
 
+    /** Whether something is shown of a target now, by a backend or by dials. */
+    public boolean isReported(TargetId target) {
+        return reports.containsKey(target);
+    }
+
     /** What one backend reports. */
     private record Report(LoadedModel model, NormalizedNode root) {}
 

@@ -12,6 +12,7 @@ import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Step;
+import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.catalog.DenyCheck;
@@ -88,6 +89,7 @@ public final class TransactionService implements AutoCloseable {
     private final TransactionSettings settings;
     private final Committer committer;
     private final CommitThread queue;
+    private volatile CommitObserver observer = (_, _, _) -> {};
 
     public TransactionService(
             ConfigStore store,
@@ -176,6 +178,11 @@ public final class TransactionService implements AutoCloseable {
         return term;
     }
 
+    /** Says who hears of the stages of each command. */
+    public void observe(CommitObserver by) {
+        observer = by;
+    }
+
     /** Adds a check that every later command has to pass. */
     public void addCheck(WriteCheck check) {
         committer.checks().add(check);
@@ -209,8 +216,11 @@ public final class TransactionService implements AutoCloseable {
 
     private CommitResult commit(
             Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {
+        var stopwatch = new Stopwatch();
+        long shown = shown();
         try {
-            CommitResult result = carryOut(command, key, abandoned);
+            CommitResult result = carryOut(command, check(command), key, abandoned, stopwatch);
+            observer.answered(stopwatch.stages(), result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
             return result;
@@ -219,6 +229,7 @@ public final class TransactionService implements AutoCloseable {
             for (WriteCheck check : committer.checks()) {
                 refusal = check.refused(command, refusal);
             }
+            observer.answered(stopwatch.stages(), 0, refusal.failure());
             audit.failed(command, action, refusal.failure(), isHidden(command));
             throw failures.of(command.principal(), refusal);
         }
@@ -231,13 +242,9 @@ public final class TransactionService implements AutoCloseable {
                 .anyMatch(target -> !maySee(command.principal(), target));
     }
 
-    private CommitResult carryOut(Command command, IdempotencyKey key, BooleanSupplier abandoned) {
-        return carryOut(command, check(command), key, abandoned);
-    }
-
     /** Commits steps that the server itself has made. They are validated, but not authorised. */
     CommitResult commitDecoded(Command command, Map<TargetId, PendingCommand.DecodedSteps> decoded) {
-        CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false);
+        CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false, new Stopwatch());
         audit.done(command, AuditEvent.Action.CHANGE, result);
         return result;
     }
@@ -246,11 +253,14 @@ public final class TransactionService implements AutoCloseable {
             Command command,
             Map<TargetId, PendingCommand.DecodedSteps> decoded,
             IdempotencyKey key,
-            BooleanSupplier abandoned) {
+            BooleanSupplier abandoned,
+            Stopwatch stopwatch) {
+        stopwatch.authorized();
         Revision base = revision(command);
         Answers answers = Answers.none();
         for (int i = 0; i <= settings.preparationsMax(); i++) {
-            var pending = new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>());
+            var pending =
+                    new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>(), stopwatch);
             try {
                 CommitResult committed = queue.commit(pending);
                 CommitResult result = committed.withAllocated(allocated.of(command, committed.targets()));

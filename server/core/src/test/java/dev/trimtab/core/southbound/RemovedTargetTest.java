@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.reconcile.Backlog;
 import dev.trimtab.core.southbound.reconcile.LateSets;
@@ -89,7 +90,8 @@ class RemovedTargetTest {
                     new Accounting(report),
                     releases,
                     server.store()::transaction,
-                    Clock.systemUTC());
+                    Clock.systemUTC(),
+                    ApplyObserver.NONE);
             backlog.signal();
 
             new Reconciler(context, backend, backlog, 1, () -> {}, () -> {}).run();

@@ -110,6 +110,27 @@ public sealed interface Failure {
         }
     }
 
+    /**
+     * A loop's change is outside its guard rails.
+     *
+     * @param reason one word for programs, such as {@code range} or {@code held}
+     * @param rule name of the rule or stop condition; empty where none applies
+     */
+    record GuardRail(String loop, String reason, String rule, String detail) implements Failure {
+        @Override
+        public String message() {
+            return "loop " + loop + (rule.isEmpty() ? "" : ", rule " + rule) + ": " + detail;
+        }
+    }
+
+    /** A loop may only propose. Nothing is changed until a reviewer commits the change set. */
+    record Proposed(String loop, String changeSet) implements Failure {
+        @Override
+        public String message() {
+            return "loop " + loop + " only proposes; its change waits as change set " + changeSet;
+        }
+    }
+
     /** A bound of the server is reached. */
     record Throttled(String message, Duration retryAfter) implements Failure {}
 

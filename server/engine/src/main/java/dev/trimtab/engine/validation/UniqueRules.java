@@ -107,6 +107,9 @@ final class UniqueRules {
         XSchema at = list;
         for (QName name : leaf.getNodeIdentifiers()) {
             XSchema child = at.child(name);
+            if (child == null) { // the name is that of a grouping's module, and another module uses the grouping
+                child = at.child(name.bindTo(list.node().qname().getModule()));
+            }
             if (child != null) {
                 steps.add(child);
                 at = child;

@@ -66,20 +66,22 @@ final class ListRules {
         }
         Set<Boolean> configs = new HashSet<>();
         for (Descendant path : unique.argument()) {
-            configs.add(follow(unique, path));
+            configs.add(follow(unique, path, raw != null && !raw.contains(":")));
         }
         if (configs.size() > 1) {
             faults.add(Effective.fault(unique, "names configuration and state together"));
         }
     }
 
-    /** Whether the leaf is configuration. */
-    private boolean follow(UniqueEffectiveStatement unique, Descendant path) {
+    /** Whether the leaf is configuration. Plain names in a grouping are of the module that uses it. */
+    private boolean follow(UniqueEffectiveStatement unique, Descendant path, boolean hasPlainNames) {
         EffectiveStatement<?, ?> at = list;
         boolean configuration = config;
         for (QName step : path.getNodeIdentifiers()) {
             EffectiveStatement<?, ?> next = at instanceof SchemaTreeAwareEffectiveStatement<?, ?> parent
-                    ? parent.findSchemaTreeNode(step).orElse(null)
+                    ? parent.findSchemaTreeNode(
+                                    hasPlainNames ? step.bindTo(list.argument().getModule()) : step)
+                            .orElse(null)
                     : null;
             if (next == null || (at instanceof ListEffectiveStatement && !at.equals(list))) {
                 faults.add(

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.internal.SetTrace;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -105,6 +106,7 @@ public final class JsonHttp implements AutoCloseable {
                 .timeout(patience.requestTimeout().plus(longer))
                 .header("Content-Type", "application/json")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
+        SetTrace.current().ifPresent(trace -> request.header("traceparent", trace.parent()));
         headers.forEach(request::setHeader);
         authorization.ifPresent(value -> request.setHeader("Authorization", value));
         Duration pause = patience.retryPause();
@@ -143,9 +145,12 @@ public final class JsonHttp implements AutoCloseable {
 
     private Answer attempt(HttpRequest request) throws BackendUnavailableException {
         URI uri = request.uri();
+        long start = System.nanoTime();
+        int status = 0;
         try {
             HttpResponse<byte[]> response =
                     http.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
+            status = response.statusCode();
             var answer = new Answer(uri, response.statusCode(), response.body(), response.headers());
             if (answer.status() >= 500 || IN_PASSING.contains(answer.status())) {
                 throw new BackendUnavailableException(uri + " answered " + answer.status() + ": " + answer.reason());
@@ -157,6 +162,9 @@ public final class JsonHttp implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BackendUnavailableException(uri + " was not waited for: the adapter stops", e);
+        } finally {
+            int answered = status;
+            SetTrace.current().ifPresent(trace -> trace.note(start, request.method(), uri, answered));
         }
     }
 

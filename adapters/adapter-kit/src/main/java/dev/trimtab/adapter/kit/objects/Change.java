@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
@@ -172,7 +173,7 @@ final class Change {
                 if (systems.apply(system).system().holds(target, part)) {
                     health.spared(target, system);
                 } else {
-                    calls.add(CompletableFuture.runAsync(() -> tell(system, part), executor));
+                    calls.add(CompletableFuture.runAsync(SetTrace.carried(() -> tell(system, part)), executor));
                 }
             });
         }

@@ -70,6 +70,16 @@ public final class Problems {
                 Problem problem = Problem.of(409, "failed-precondition", "Something else must be done first", detail);
                 yield conflicts.isEmpty() ? problem : problem.with("conflicts", Problem.places(conflicts));
             }
+            case Failure.GuardRail(String loop, String reason, String rule, var _) -> {
+                Problem problem = Problem.of(409, "guard-rail", "The loop may not make this change", detail)
+                        .with("loop", loop)
+                        .with("reason", reason);
+                yield rule.isEmpty() ? problem : problem.with("rule", rule);
+            }
+            case Failure.Proposed(String loop, String changeSet) ->
+                Problem.of(409, "proposed", "The change waits for a reviewer", detail)
+                        .with("loop", loop)
+                        .with("change-set", changeSet);
             case Failure.Refused refused -> {
                 Problem problem = Problem.of(502, "refused", "A backend refused the change", detail)
                         .with("target", refused.target().value())

@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * resource, since the URL {@code /{model}/{version}/{target}} fits nearly all others.
  */
 public final class ResourceRoutes {
+    /** The attribute of a request that has its method and the path of its resource, as it was added. */
+    public static final String ROUTE = "trimtab.route";
+
     private static final List<HandlerType> METHODS = List.of(GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS);
     /** Those that no resource has are refused by each with what it has. */
     private static final List<HandlerType> KNOWN =
@@ -59,7 +62,12 @@ public final class ResourceRoutes {
         String allowed = allowed(method -> handlers.containsKey(HandlerType.findOrCreate(method)));
         Handler others = handlers.getOrDefault(OPTIONS, ctx -> allow(ctx, allowed));
         for (HandlerType method : KNOWN) {
-            routes.addHttpHandler(method, path, handlers.getOrDefault(method.equals(HEAD) ? GET : method, others));
+            Handler handler = handlers.getOrDefault(method.equals(HEAD) ? GET : method, others);
+            String route = handlers.containsKey(method) ? method.name() + " " + path : "other";
+            routes.addHttpHandler(method, path, ctx -> {
+                ctx.attribute(ROUTE, route);
+                handler.handle(ctx);
+            });
         }
     }
 

@@ -7,6 +7,7 @@ import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.app.telemetry.Telemetry;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -44,7 +45,8 @@ public record RestServices(
         Backends backends,
         RequestMemory memory,
         Supervisor supervisor,
-        Supplier<ClusterStatus> cluster) {
+        Supplier<ClusterStatus> cluster,
+        Telemetry telemetry) {
 
     public static RestServices of(Edges core) {
         return new RestServices(
@@ -66,7 +68,8 @@ public record RestServices(
                 core.southbound(),
                 core.memory(),
                 core.supervisor(),
-                core.cluster());
+                core.cluster(),
+                core.telemetry());
     }
 
     public BackendService backendService() {

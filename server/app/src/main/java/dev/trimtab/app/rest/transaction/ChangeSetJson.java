@@ -32,7 +32,7 @@ public final class ChangeSetJson {
                 .put("expires", set.expires().toString());
     }
 
-    static ObjectNode whole(ChangeSet set) {
+    public static ObjectNode whole(ChangeSet set) {
         ObjectNode json = summary(set);
         ArrayNode changes = json.putArray("changes");
         for (ChangeSet.Change change : set.changes()) {

@@ -50,7 +50,8 @@ public final class TransactionResource {
         changes.answer(ctx, principal, changes.rollBack(principal, index(ctx), options), options, 200);
     }
 
-    private static long index(Context ctx) {
+    /** The transaction that the path of a request names. */
+    public static long index(Context ctx) {
         String index = ctx.pathParam("index");
         if (!index.matches("\\d{1,18}")) {
             throw Json.malformed("a transaction is named by its number, not by '" + index + "'");

@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound.reconcile;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
@@ -74,6 +75,7 @@ public final class Reconciler implements Runnable {
     private final AdapterSession adapter;
     private final AdapterResults adapterResults;
     private final TransactionSequence sequence;
+    private final ApplyObserver observer;
 
     /** What the backend confirmed in the present session; null when that is not known. */
     private @Nullable TargetSnapshot applied;
@@ -109,6 +111,7 @@ public final class Reconciler implements Runnable {
         this.corrects = context.connection().drift().policy() == Policy.CORRECT;
         this.held = context.held();
         this.lateSets = context.lateSets();
+        this.observer = context.observer();
         this.backend = backend;
         this.planner = new ChangePlanner(context, backend, term);
         this.backlog = backlog;
@@ -133,7 +136,8 @@ public final class Reconciler implements Runnable {
             Accounting accounting,
             Releases releases,
             LongFunction<Optional<CommittedTransaction>> log,
-            InstantSource clock) {}
+            InstantSource clock,
+            ApplyObserver observer) {}
 
     @Override
     public void run() {
@@ -215,7 +219,7 @@ public final class Reconciler implements Runnable {
                 if (!maySend(intended, plan.change())) {
                     return 0;
                 }
-                set(intended, sequence.attributed(plan.change(), intended));
+                observedSet(intended, sequence.attributed(plan.change(), intended), waiting.steps());
             } else if (applied == null && doubt.isEmpty()) {
                 doubt = "there was nothing to send, and the backend has not been compared yet";
             }
@@ -251,6 +255,22 @@ public final class Reconciler implements Runnable {
         return waiting.whole() || !hasBase
                 ? planner.whole(intended)
                 : planner.catchUp(applied == null ? held.snapshots() : List.of(applied), intended, hasFailed, now);
+    }
+
+    private void observedSet(TargetSnapshot intended, BackendChange change, List<Backlog.Step> steps)
+            throws BackendRefusedException, BackendUnavailableException {
+        ApplyObserver.Attempt attempt =
+                observer.begin(id, steps.stream().map(Backlog.Step::transaction).toList());
+        var outcome = ApplyObserver.Outcome.UNREACHABLE;
+        try {
+            set(intended, change);
+            outcome = ApplyObserver.Outcome.APPLIED;
+        } catch (BackendRefusedException e) {
+            outcome = ApplyObserver.Outcome.REFUSED;
+            throw e;
+        } finally {
+            attempt.end(outcome);
+        }
     }
 
     private void set(TargetSnapshot intended, BackendChange change)

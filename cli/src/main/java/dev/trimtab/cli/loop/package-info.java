@@ -1,0 +1,5 @@
+/** Commands for control loops and their measurements. */
+@NullMarked
+package dev.trimtab.cli.loop;
+
+import org.jspecify.annotations.NullMarked;

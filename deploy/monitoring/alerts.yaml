@@ -1,0 +1,117 @@
+# Alerts for a server that is scraped as the job "trimtab". Each has a runbook in docs/runbooks.md.
+groups:
+  - name: trimtab
+    rules:
+      - alert: TrimtabDown
+        expr: up{job="trimtab"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} does not answer scrapes.'
+          runbook: docs/runbooks.md#trimtabdown
+      - alert: TrimtabNoLeader
+        expr: max by (job) (trimtab_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'No node runs the services, so nothing can be read or changed.'
+          runbook: docs/runbooks.md#trimtabnoleader
+      - alert: TrimtabChangesFailing
+        expr: |
+          sum by (instance) (rate(trimtab_changes_total{outcome="failed"}[5m]))
+            / sum by (instance) (rate(trimtab_changes_total[5m])) > 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: 'More than 5 % of the changes on {{ $labels.instance }} fail for reasons of the server.'
+          runbook: docs/runbooks.md#trimtabchangesfailing
+      - alert: TrimtabInternalErrors
+        expr: sum by (instance) (rate(trimtab_call_duration_seconds_count{code=~"500|INTERNAL"}[5m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Calls to {{ $labels.instance }} end in internal errors.'
+          runbook: docs/runbooks.md#trimtabinternalerrors
+      - alert: TrimtabCommitsSlow
+        expr: |
+          histogram_quantile(0.99,
+            sum by (instance, le) (rate(trimtab_commit_stage_duration_seconds_bucket{stage="commit"}[5m]))) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The slowest 1 % of the commits on {{ $labels.instance }} take more than 250 ms.'
+          runbook: docs/runbooks.md#trimtabcommitsslow
+      - alert: TrimtabDiskFilling
+        expr: trimtab_store_disk_free_bytes / trimtab_store_disk_size_bytes < 0.1
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The data disk of {{ $labels.instance }} is more than 90 % full.'
+          runbook: docs/runbooks.md#trimtabdiskfilling
+      - alert: TrimtabHeapNearlyFull
+        expr: |
+          min_over_time(jvm_memory_used_bytes{job="trimtab",area="heap"}[10m])
+            / jvm_memory_max_bytes{job="trimtab",area="heap"} > 0.85
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The heap of {{ $labels.instance }} stays above 85 %.'
+          runbook: docs/runbooks.md#trimtabheapnearlyfull
+      - alert: TrimtabBackendUnreachable
+        expr: trimtab_backend_out_of_sync{sync="unreachable"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Backend {{ $labels.backend }} of target {{ $labels.target }} cannot be reached.'
+          runbook: docs/runbooks.md#trimtabbackendunreachable
+      - alert: TrimtabBackendRefuses
+        expr: trimtab_backend_out_of_sync{sync="refused"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Backend {{ $labels.backend }} of target {{ $labels.target }} refuses its configuration.'
+          runbook: docs/runbooks.md#trimtabbackendrefuses
+      - alert: TrimtabBackendBehind
+        expr: |
+          trimtab_backend_revisions_behind > 0
+            and on (instance, target, backend) trimtab_backend_out_of_sync{sync="pending"}
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Backend {{ $labels.backend }} of target {{ $labels.target }} has been behind for 10 minutes.'
+          runbook: docs/runbooks.md#trimtabbackendbehind
+      - alert: TrimtabBackendDrifted
+        expr: trimtab_backend_out_of_sync{sync="drifted"} == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Backend {{ $labels.backend }} of target {{ $labels.target }} differs from its configuration.'
+          runbook: docs/runbooks.md#trimtabbackenddrifted
+      - alert: TrimtabControllerUnhealthy
+        expr: trimtab_controllers_unhealthy > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.controller }} on {{ $labels.instance }} has a problem.'
+          runbook: docs/runbooks.md#trimtabcontrollerunhealthy
+      - alert: TrimtabWorkflowFailed
+        expr: trimtab_workflow_instances{status="failed"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Instances of workflow {{ $labels.workflow }} have failed and wait for a decision.'
+          runbook: docs/runbooks.md#trimtabworkflowfailed
+      - alert: TrimtabDialUnavailable
+        expr: trimtab_dial_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Dial {{ $labels.dial }} has no values.'
+          runbook: docs/runbooks.md#trimtabdialunavailable
+      - alert: TrimtabLoopOutsideGuardRails
+        expr: sum by (loop) (increase(trimtab_loop_refusals_total{reason=~"not-owned|value|range|step"}[15m])) > 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Loop {{ $labels.loop }} keeps asking for changes that its rules forbid.'
+          runbook: docs/runbooks.md#trimtabloopoutsideguardrails
