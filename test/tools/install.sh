@@ -227,17 +227,24 @@ install_config-repo() {
 
 # Debian's Prometheus, promtool, Alertmanager and nginx. The packages are only unpacked, so that no service is started.
 install_prometheus() {
-    need prometheus apt-get || return 1
+    need prometheus apt-get && need prometheus micromamba || return 1
     local package program packages=(prometheus prometheus-alertmanager nginx)
     (cd "$work" && { logged apt-get download "${packages[@]}" || { logged apt-get update && logged apt-get download "${packages[@]}"; }; }) ||
         { cannot prometheus "apt-get did not get it, see $log"; return 1; }
     for package in "${packages[@]}"; do
         dpkg-deb -x "$work/${package}_"*.deb "$tools/prometheus" || return 1
     done
-    for program in bin/prometheus bin/promtool bin/prometheus-alertmanager sbin/nginx; do
+    for program in bin/prometheus bin/promtool sbin/nginx; do
         ln -sfn "../prometheus/usr/$program" "$tools/bin/${program#*/}"
     done
-    runs prometheus "$tools/bin/prometheus" --version
+    # Alertmanager reads its templates from /usr/share, so it runs in bubblewrap and sees the package's there.
+    logged micromamba create -y -p "$tools/prometheus/bubblewrap" -c conda-forge "bubblewrap=$BUBBLEWRAP" ||
+        { cannot prometheus "micromamba did not install bubblewrap, see $log"; return 1; }
+    printf '#!/bin/sh\nexec "%s/bubblewrap/bin/bwrap" --dev-bind / / --ro-bind "%s/usr/share" /usr/share "%s/usr/bin/prometheus-alertmanager" "$@"\n' \
+        "$tools/prometheus" "$tools/prometheus" "$tools/prometheus" > "$work/alertmanager"
+    chmod +x "$work/alertmanager"
+    mv -fT "$work/alertmanager" "$tools/bin/prometheus-alertmanager"
+    runs prometheus "$tools/bin/prometheus" --version && runs prometheus "$tools/bin/prometheus-alertmanager" --version
 }
 
 build_prom-label-proxy() {

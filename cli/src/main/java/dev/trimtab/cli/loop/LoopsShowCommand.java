@@ -87,9 +87,9 @@ final class LoopsShowCommand implements Callable<Integer> {
     private static String entry(JsonNode entry) {
         return entry.propertyStream()
                 .filter(member -> !Set.of("name", "path").contains(member.getKey()))
-                .map(member -> ", " + member.getKey() + " " + Plain.of(member.getValue()).replaceFirst("^(-?\\d+)\\.0$", "$1"))
+                .map(member -> ", " + member.getKey() + " "
+                        + Plain.of(member.getValue()).replaceFirst("^(-?\\d+)\\.0$", "$1"))
                 .collect(
                         Collectors.joining("", Plain.of(entry.path("name")) + ": " + Plain.of(entry.path("path")), ""));
     }
 }
-// imports

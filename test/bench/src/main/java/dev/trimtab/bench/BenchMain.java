@@ -82,6 +82,9 @@ public final class BenchMain {
         if (isAsked(names, "git.")) {
             new GitBench(folder, 10_000, Duration.ofSeconds(20)).run(show);
         }
+        if (isAsked(names, "telemetry.")) {
+            new TelemetryBench(folder).run(name -> isAsked(names, name), show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

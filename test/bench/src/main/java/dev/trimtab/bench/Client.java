@@ -9,6 +9,11 @@ import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.SubscribeRequest;
+import dev.trimtab.proto.gnmi.SubscribeResponse;
+import dev.trimtab.proto.gnmi.Subscription;
+import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.SubscriptionMode;
 import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.ext.Extension;
@@ -19,6 +24,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 
@@ -96,6 +102,30 @@ final class Client implements AutoCloseable {
     /** A dry run of {@link #setLeaf}. */
     void checkLeaf(String target, int entry, String value) {
         send(update(target, leaf(entry), '"' + value + '"').addExtension(DRY_RUN));
+    }
+
+    /** Subscribes to the changes of one leaf; {@code heard} is called for the sync response and for each update after it. */
+    void subscribe(String target, int entry, Runnable heard) {
+        var list = SubscriptionList.newBuilder()
+                .setPrefix(dev.trimtab.proto.gnmi.Path.newBuilder().setTarget(target))
+                .setUpdatesOnly(true)
+                .addSubscription(Subscription.newBuilder()
+                        .setPath(GnmiPaths.encode(Path.parse(leaf(entry))))
+                        .setMode(SubscriptionMode.ON_CHANGE));
+        gNMIGrpc.newStub(stub.getChannel())
+                .subscribe(new StreamObserver<>() {
+                    @Override
+                    public void onNext(SubscribeResponse response) {
+                        heard.run();
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {}
+
+                    @Override
+                    public void onCompleted() {}
+                })
+                .onNext(SubscribeRequest.newBuilder().setSubscribe(list).build());
     }
 
     GetResponse get(GetRequest request) {

@@ -108,7 +108,7 @@ final class SouthBench {
     }
 
     /** Adds targets {@code t0}, {@code t1} and so on with an entry each, and waits until the backend has them. */
-    private static void connect(Client client, Receiver backend, int count) {
+    static void connect(Client client, Receiver backend, int count) {
         String targets = IntStream.range(0, count)
                 .mapToObj(i -> """
                         {"name":"t%d","model":"flat","version":"1.0.0",

@@ -19,6 +19,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -40,7 +41,10 @@ record DialResource(ReadService reads, Dials dials) {
         ObjectNode body = Json.object().put("more", found.size() > LISTED_MAX);
         ArrayNode list = body.putArray("dials");
         Instant now = Instant.now();
-        found.stream().limit(LISTED_MAX).sorted(Comparator.comparing(one -> one.path().toString())).forEach(one -> list.add(json(one, now)));
+        found.stream()
+                .limit(LISTED_MAX)
+                .sorted(Comparator.comparing(one -> one.path().toString()))
+                .forEach(one -> list.add(json(one, now)));
         SessionResource.answer(ctx, body);
     }
 
@@ -85,4 +89,3 @@ record DialResource(ReadService reads, Dials dials) {
         return reads.read(principal, Action.READ, ModelRequest.target(ctx.pathParam("target")));
     }
 }
-// imports
