@@ -27,7 +27,7 @@ import { ProblemNote } from '../../ui/problem-note';
             <span class="grow">
               Git owns this. Change it in
               @if (file.hasValue()) {
-                <code>{{ file.value() }}</code> of
+                <code>{{ file.value() }}</code> of&ngsp;
               }
               <code>{{ owned.repository.url }}</code>.
               @if (owned.repository.proposes) {

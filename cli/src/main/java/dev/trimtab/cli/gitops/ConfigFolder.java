@@ -47,17 +47,15 @@ final class ConfigFolder {
     }
 
     /**
-     * Makes the folders of some targets have just these files of YAML, and gives the number of files that changed.
+     * Writes files, deletes those that are gone, and gives the number of files that changed.
      *
      * @param old what {@link #read} gave
      */
-    int write(Set<String> targets, JsonNode files, JsonNode old) throws IOException {
+    int write(JsonNode files, Set<String> gone, JsonNode old) throws IOException {
         int changed = 0;
-        for (String name : (Iterable<String>) old::fieldNames) {
-            if (targets.contains(target(name)) && name.endsWith(".yaml") && !files.has(name)) {
-                Files.delete(folder.resolve(name));
-                changed++;
-            }
+        for (String name : gone.stream().filter(old::has).toList()) {
+            Files.delete(folder.resolve(name));
+            changed++;
         }
         Map<String, Path> written = new HashMap<>();
         for (Map.Entry<String, JsonNode> entry : files.properties()) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -65,7 +66,15 @@ public final class ExportCommand implements Callable<Integer> {
         }
         Set<String> exported =
                 export.path("targets").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
-        int changed = files.write(exported, export.path("files"), old);
+        Set<String> gone =
+                export.path("gone").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        int changed = files.write(export.path("files"), gone, old);
+        old.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> exported.contains(ConfigFolder.target(name))
+                        && !export.path("files").has(name)
+                        && !gone.contains(name))
+                .forEach(name -> terminal.warn(name + " is the file of no entry that you see; it is left as it is"));
         export.path("masked")
                 .forEach(target -> terminal.warn("you may not reveal the secrets of " + Plain.of(target)
                         + ": they stay as the files had them, or are written as (secret)"));

@@ -132,10 +132,9 @@ final class GitBench {
                             () -> {
                                 for (long i = client; i < count; i += CLIENTS) {
                                     LockSupport.parkNanos(start + i * 1_000_000_000L / RATE - System.nanoTime());
-                                    String answer = rest.send(
-                                            "PUT",
-                                            "/things/v1.0.x/things/thing/t" + i % objects + "/leaf1",
-                                            "\"new " + i + "\"");
+                                    String answer =
+                                            rest.send("POST", "/api/v1/transactions", """
+            {"operations": [{"operation": "replace", "target": "things", "path": "/thing[leaf0=t%d]/leaf1", "value": "new %d"}]}""".formatted(i % objects, i));
                                     last.accumulateAndGet(
                                             json(answer).path("transaction").asLong(), Math::max);
                                 }

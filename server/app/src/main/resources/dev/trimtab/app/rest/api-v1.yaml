@@ -2798,8 +2798,9 @@ components:
         files: {type: object, additionalProperties: {type: string}, description: Earlier files whose ciphertexts and comments are kept.}
     Export:
       type: object
-      required: [targets, masked, files]
+      required: [targets, masked, gone, files]
       properties:
+        gone: {type: array, items: {type: string}, description: The earlier files of entries that no longer exist.}
         targets: {type: array, items: {type: string}}
         masked: {type: array, items: {type: string}, description: Targets with secrets that you may not reveal.}
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}

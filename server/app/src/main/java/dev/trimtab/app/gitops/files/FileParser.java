@@ -123,7 +123,7 @@ final class FileParser {
 
     private JsonNode value(SchemaNode schema, Path path, Node node) {
         if (Values.isLeaf(schema)) {
-            return schema.isSecret() && !schema.isKey() ? secret(path, node) : plain(schema, node);
+            return schema.isSecret() && !schema.isKey() ? secret(schema, path, node) : plain(schema, node);
         }
         if (schema.kind() != Kind.LIST) {
             return object(schema, path, node);
@@ -154,7 +154,7 @@ final class FileParser {
         };
     }
 
-    private JsonNode secret(Path path, Node node) {
+    private JsonNode secret(SchemaNode leaf, Path path, Node node) {
         String text = node instanceof Node.Scalar scalar ? scalar.text() : "";
         if (text.equals(Mask.TEXT) || node.json().toString().equals("[" + Mask.JSON + "]")) {
             return node.json();
@@ -168,6 +168,13 @@ final class FileParser {
                         node.line(),
                         "the secret is sealed to another key or for another place; give the server the sealing key, or use "
                                 + command));
+        if (value.isTextual()
+                && leaf.kind() == Kind.LEAF
+                && leaf.type().resolved().members().isEmpty()) {
+            JsonNode typed = Values.typed(
+                    leaf, new Node.Scalar(node.line(), value.asText(), true)); // people seal numbers as text
+            value = typed.isNull() ? value : typed;
+        }
         sealed.put(path, new ParsedFile.Secret(value, text));
         return value;
     }

@@ -3,6 +3,7 @@ package dev.trimtab.app.gitops.plan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.gitops.files.FileText;
 import dev.trimtab.app.gitops.files.LiveFiles;
+import dev.trimtab.app.gitops.files.ParsedFile;
 import dev.trimtab.app.gitops.files.SealingKeys;
 import dev.trimtab.app.gitops.files.TargetFiles;
 import dev.trimtab.core.authz.Action;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Writes configurations as files. The same state gives the same bytes. Thread-safe. */
 public record Exporter(ReadService reads, SealingKeys keys) {
@@ -25,9 +27,11 @@ public record Exporter(ReadService reads, SealingKeys keys) {
      * What an export gives.
      *
      * @param files by their paths, which begin with the folder of their target
+     * @param gone the earlier files of entries that no longer exist
      * @param masked the targets with secrets that the reader may not reveal
      */
-    public record Export(List<TargetId> targets, SortedMap<String, String> files, List<TargetId> masked) {}
+    public record Export(
+            List<TargetId> targets, SortedMap<String, String> files, List<TargetId> masked, List<String> gone) {}
 
     /**
      * Exports what somebody may read.
@@ -46,7 +50,7 @@ public record Exporter(ReadService reads, SealingKeys keys) {
                         .map(target -> reads.read(principal, Action.READ, target))
                         .toList();
         Map<TargetId, Map<String, FileText>> before = TargetFiles.byTarget(earlier);
-        var export = new Export(new ArrayList<>(), new TreeMap<>(), new ArrayList<>());
+        var export = new Export(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
         for (VisibleTarget target : targets) {
             var live = new LiveFiles(target);
             var old = new TargetFiles(live.target(), live.root(), before.getOrDefault(live.target(), Map.of()), keys);
@@ -63,6 +67,12 @@ public record Exporter(ReadService reads, SealingKeys keys) {
                     export.masked().add(live.target());
                 }
             });
+            for (String name : new TreeSet<>(old.names())) {
+                ParsedFile file = export.files().containsKey(live.target() + "/" + name) ? null : old.readIfValid(name);
+                if (file != null && target.visibility().visible(file.top())) {
+                    export.gone().add(live.target() + "/" + name);
+                }
+            }
         }
         return export;
     }

@@ -50,9 +50,10 @@ final class Follower {
     /**
      * Brings the position to {@code head}, which is empty if there is no such branch.
      *
+     * @param retries whether targets that are behind are tried again without a new commit
      * @throws BackendRefusedException if the branch has been rewritten or deleted
      */
-    Position follow(Position from, String head) throws BackendException {
+    Position follow(Position from, String head, boolean retries) throws BackendException {
         if (!from.commit.isEmpty() && (head.isEmpty() || !remote.leadsTo(from.commit, head))) {
             throw new BackendRefusedException("the branch " + repository.branch()
                     + (head.isEmpty() ? " is gone" : " was rewritten, and no longer has commit " + from.commit)
@@ -70,7 +71,7 @@ final class Follower {
         for (String commit : commits) {
             position = apply(position, commit, true);
         }
-        return commits.isEmpty() && (comparesAll || !position.behind.isEmpty())
+        return commits.isEmpty() && (comparesAll || (retries && !position.behind.isEmpty()))
                 ? apply(position, head, !position.behind.isEmpty())
                 : position;
     }

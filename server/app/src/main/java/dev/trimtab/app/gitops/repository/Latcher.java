@@ -84,6 +84,11 @@ final class Latcher {
             return Position.leaf(target, at.path());
         }
 
+        /** Whether what is due is for somebody to merge. */
+        boolean proposes() {
+            return due != null && (due.isJump() || policy.proposes());
+        }
+
         JsonNode value(BigDecimal number) {
             return Values.typed(at.schema(), new Node.Scalar(1, number.toPlainString(), true));
         }
@@ -245,7 +250,7 @@ final class Latcher {
     void propose(Position position) throws BackendException {
         for (Leaf leaf : leaves.values()) {
             Latch.Due due = leaf.due;
-            if (due != null && (due.isJump() || leaf.policy.proposes())) {
+            if (due != null && leaf.proposes()) {
                 var own = new Checkout(remote, services.keys(), position.commit);
                 if (position.proposed.size() >= PROPOSED_MAX && !position.proposed.containsKey(leaf.name())) {
                     alert(leaf, PROPOSED_MAX + " proposals are open already");
@@ -264,12 +269,12 @@ final class Latcher {
                 + due.step().toPlainString();
     }
 
-    /** Adds one commit with all other latches that are due. */
+    /** Adds one commit with the latches that are due and need no proposal. */
     void commit(Position position, Checkout checkout) throws BackendException {
         List<Leaf> edited = new ArrayList<>();
         for (Leaf leaf : leaves.values()) {
             Latch.Due due = leaf.due;
-            if (due != null && edit(leaf, due, checkout)) {
+            if (due != null && !leaf.proposes() && edit(leaf, due, checkout)) {
                 edited.add(leaf);
                 position.latched = services.clock().instant().getEpochSecond();
             }
@@ -281,7 +286,9 @@ final class Latcher {
 
     /** What {@link #commit} has made is in the branch. */
     void pushed(Position position) {
-        leaves.values().stream().filter(leaf -> leaf.due != null).forEach(leaf -> done(leaf, position));
+        leaves.values().stream()
+                .filter(leaf -> leaf.due != null && !leaf.proposes())
+                .forEach(leaf -> done(leaf, position));
     }
 
     private void done(Leaf leaf, Position position) {

@@ -67,14 +67,13 @@ final class Proposals {
                                 .map(TargetId::value)
                                 .collect(Collectors.joining(", "))
                 : command.comment().strip();
+        String branch = "trimtab/proposal-" + checkout.editsId().substring(0, 10);
         if (!checkout.commit(
                 new Remote.Note(command.principal().subject(), services.clock().instant(), comment + "\n"))) {
             throw new BackendRefusedException("the files have these values already");
         }
-        return push(
-                remote,
-                checkout.commit(),
-                "trimtab/proposal-" + checkout.commit().substring(0, 10));
+        var _ = remote.pushAs(checkout.commit(), branch); // if it is there, the same has been proposed before
+        return branch;
     }
 
     /** Pushes a commit under a name, with a number behind it if that is taken, and gives the name. */

@@ -134,7 +134,7 @@ public final class RepositoryController implements Controller {
             CompletableFuture<Void> asked = requested.getAndSet(null);
             try {
                 if (hasWork() || asked != null) {
-                    attempt();
+                    attempt(asked != null);
                 }
                 context.succeeded();
             } catch (RuntimeException e) {
@@ -170,9 +170,10 @@ public final class RepositoryController implements Controller {
         return services.rollouts().text(target -> services.isIn(repository, target));
     }
 
-    private void attempt() {
+    private void attempt(boolean isAsked) {
+        boolean isPoll = isAsked || !services.clock().instant().isBefore(nextPoll);
         try {
-            for (int races = 1; !round(); races++) {
+            for (int races = 1; !round(isPoll); races++) {
                 if (races == LOST_RACES_MAX) {
                     failed("others pushed first, " + races + " times in a row");
                     return;
@@ -180,7 +181,7 @@ public final class RepositoryController implements Controller {
             }
             failures = 0;
             error = "";
-            nextPoll = services.clock().instant().plus(repository.pollInterval());
+            nextPoll = isPoll ? services.clock().instant().plus(repository.pollInterval()) : nextPoll;
         } catch (BackendException | FailureException e) {
             failed(String.valueOf(e.getMessage()));
         }
@@ -196,7 +197,7 @@ public final class RepositoryController implements Controller {
     }
 
     /** False if somebody else has pushed meanwhile. */
-    private boolean round() throws BackendException {
+    private boolean round(boolean isPoll) throws BackendException {
         boolean startsOver = acceptsRewrite.getAndSet(false);
         String head = remote.fetch().orElse("");
         seen = head;
@@ -218,7 +219,7 @@ public final class RepositoryController implements Controller {
         }
         position.follows = repository.follow() != null;
         if (position.follows) {
-            position = follower.follow(position, head);
+            position = follower.follow(position, head, isPoll);
         } else {
             if (!head.equals(position.commit)) {
                 writer.repairAll();
@@ -256,7 +257,6 @@ public final class RepositoryController implements Controller {
 
     private boolean write(Checkout atHead, String head) throws BackendException {
         latcher.sample(position, atHead);
-        latcher.propose(position);
         Checkout files = repository.writesBack() || !repository.latches().isEmpty() ? atHead.copy() : atHead;
         Position next = position.copy();
         String progress = repository.writesBack() ? rolloutProgress() : "";
@@ -285,6 +285,7 @@ public final class RepositoryController implements Controller {
         seen = files.commit();
         rollouts = progress;
         writer.pushed(next.written);
+        latcher.propose(position); // last, so that a forge that refuses new branches holds up nothing else
         latcher.sample(position, files);
         return true;
     }

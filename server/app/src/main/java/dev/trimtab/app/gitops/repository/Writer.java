@@ -42,6 +42,8 @@ final class Writer {
     private boolean repairsAll = true;
     /** The transactions up to this one are written, or touch no target of the repository. */
     private long scanned;
+    /** The newest transaction that a file has been written with; no later commit goes back behind it. */
+    private long newest;
 
     Writer(Services services, RepositorySettings repository) {
         this.services = services;
@@ -129,7 +131,7 @@ final class Writer {
             }
         }
         if (count > SINGLE_COMMITS_MAX) {
-            write(position, checkout, changed, last);
+            write(position, checkout, changed, Long.MAX_VALUE); // going back would take long under load
             checkout.commit(batch(first, count, authors, last));
             return;
         }
@@ -191,7 +193,8 @@ final class Writer {
             if (view == null || position.behind.containsKey(target.value())) {
                 continue;
             }
-            LiveFiles live = asOf(view, index);
+            LiveFiles live = asOf(view, Math.max(index, newest));
+            newest = Math.max(newest, index == Long.MAX_VALUE ? view.snapshot().transaction() : 0);
             boolean isNew = !checkout.targets().contains(target);
             TargetFiles files = checkout.files(target, live.root());
             Authority authority = services.authorities().of(target);

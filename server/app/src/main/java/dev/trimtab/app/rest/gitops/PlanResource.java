@@ -64,6 +64,7 @@ public final class PlanResource {
         ObjectNode json = Json.object();
         export.targets().stream().map(TargetId::value).forEach(json.putArray("targets")::add);
         export.masked().stream().map(TargetId::value).forEach(json.putArray("masked")::add);
+        export.gone().forEach(json.putArray("gone")::add);
         export.files().forEach(json.putObject("files")::put);
         SessionResource.answer(ctx, json);
     }

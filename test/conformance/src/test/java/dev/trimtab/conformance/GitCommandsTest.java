@@ -1,0 +1,101 @@
+package dev.trimtab.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.fixtures.git.GitRemote;
+import dev.trimtab.fixtures.server.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands for configuration in Git, as processes. */
+@Tag("slow")
+class GitCommandsTest {
+    private static final String SECRET = "/bundle[name=b]/release[name=r]/value[path=key]/secret";
+
+    @TempDir
+    private Path folder;
+
+    private Program trimtab() {
+        return Program.jar("cli/target/trimtab-cli.jar")
+                .in(Map.of("TRIMTAB_SESSION", folder.resolve("session.json").toString()));
+    }
+
+    private ServerProcess server(String name) {
+        ServerProcess server = AcmeServer.startEmpty(folder.resolve(name));
+        assertThat(trimtab()
+                        .runWithInput(
+                                server.password() + "\n",
+                                "login",
+                                "--server",
+                                "http://127.0.0.1:" + server.restPort(),
+                                "--user",
+                                "admin")
+                        .exit())
+                .isZero();
+        return server;
+    }
+
+    private String run(int exit, String... arguments) {
+        Program.Outcome outcome = trimtab().run(arguments);
+        assertThat(outcome.exit()).as("%s", outcome).isEqualTo(exit);
+        return outcome.out() + outcome.err();
+    }
+
+    @Test
+    void fromAPlanToARecovery() throws IOException {
+        String plan = folder.resolve("change.plan").toString();
+        String key = folder.resolve("sealing.key").toString();
+        try (var git = new GitRemote(folder.resolve("git"))) {
+            String files = git.work().toString();
+            String url = git.http();
+            try (var _ = server("first")) {
+                String publicKey = run(0, "git", "key", "--save", key).strip();
+                String sealed = trimtab()
+                        .runWithInput("hunter2\n", "seal", "-t", "edge", SECRET, "--public-key", publicKey)
+                        .out()
+                        .strip();
+                git.write(
+                        "system/system/targets/target/edge.yaml", "{name: edge, model: lifecycle, version: 1.0.0}",
+                        "edge/chart/c.yaml", "{name: c, repository: 'oci://registry.example.org/c'}",
+                        "edge/bundle/b.yaml",
+                                "{name: b, release: [{name: r, chart: c, value: [{path: key, secret: '" + sealed
+                                        + "'}]}]}");
+
+                assertThat(run(4, "plan", files, "--exit-code", "--out", plan))
+                        .contains("+ /chart[name=c]/repository")
+                        .doesNotContain("hunter2");
+                assertThat(Path.of(plan)).content().doesNotContain("hunter2");
+                run(0, "apply", "--plan", plan);
+                assertThat(run(1, "apply", "--plan", plan)).contains("stale");
+
+                git.write("edge/chart/gone.yaml", "name: gone", "edge/notes.yaml", "mine: true");
+                assertThat(run(0, "export", files)).contains("edge/notes.yaml is the file of no entry");
+                assertThat(git.work().resolve("edge/chart/gone.yaml")).doesNotExist();
+                assertThat(git.work().resolve("edge/bundle/b.yaml")).content().contains(sealed);
+                Files.delete(git.work().resolve("edge/notes.yaml"));
+                run(0, "plan", files, "--exit-code", "--prune");
+
+                git.push("first");
+                run(
+                        0,
+                        "set",
+                        "-t",
+                        "system",
+                        "/system/git/repository[name=main]",
+                        "{\"url\": \"" + url + "\", \"target\": [\"edge\"], \"follow\": {\"role\": \"operator\"}}");
+                assertThat(run(0, "git", "sync", "main"))
+                        .contains("applied  " + git.git("rev-parse", "HEAD").substring(0, 10));
+                assertThat(run(0, "authority", "-t", "edge", "/chart")).containsPattern("git +edge/chart/c.yaml");
+            }
+            try (var _ = server("second")) {
+                assertThat(run(0, "recover", url, "--sealing-key", key)).contains("restored edge, system");
+                assertThat(run(0, "get", "-t", "edge", SECRET)).contains("hunter2");
+            }
+        }
+    }
+}
