@@ -25,6 +25,7 @@
     <module>model-plugins/aether-2.1</module>
     <module>model-plugins/provisioning</module>
     <module>model-plugins/lifecycle</module>
+    <module>model-plugins/fabric</module>
     <module>server/engine</module>
     <module>server/core</module>
     <module>api-gen</module>
@@ -36,6 +37,8 @@
     <module>adapters/git</module>
     <module>adapters/netbox</module>
     <module>adapters/sd-core</module>
+    <module>adapters/ocudu</module>
+    <module>adapters/onos</module>
     <module>adapters/kubernetes</module>
     <module>adapters/lifecycle</module>
     <module>adapters/provisioning</module>
@@ -336,6 +339,21 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-adapter-git</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-fabric</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-adapter-ocudu</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-adapter-onos</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

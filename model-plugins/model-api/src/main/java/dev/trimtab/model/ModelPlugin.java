@@ -13,6 +13,9 @@ import java.util.Set;
  * it was made for.
  */
 public interface ModelPlugin {
+    /** As the value of a key in {@link #contextPaths}: only the list entry that the changed node is in. */
+    String SAME_ENTRY = "current()";
+
     /** The model with its YANG text; the same answer at each call. */
     ModelDescription describe();
 
@@ -39,6 +42,7 @@ public interface ModelPlugin {
     /**
      * What else {@link #validate(TargetId, ProposedChange)} needs to see. If a change touches a node of a key, which is one of {@link
      * #validatedPaths}, the plugin also gets every instance of the key's paths. Such a change costs what those instances do.
+     * {@code /site[site-id=current()]/slice} stands for the slices of the changed node's own site.
      *
      * @return the same answer at each call; empty for none
      */

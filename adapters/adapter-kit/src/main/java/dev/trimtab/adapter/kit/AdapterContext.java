@@ -4,6 +4,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 /** What the server gives to an {@link Adapter} that runs inside it. */
 public interface AdapterContext {
@@ -21,6 +22,11 @@ public interface AdapterContext {
 
     /** What one of the adapter's targets may use at present. */
     Access access(TargetId target);
+
+    /** The names of the adapters inside the server that one of this adapter's targets has at present. */
+    default Set<String> adapters(TargetId target) {
+        return Set.of();
+    }
 
     Storage storage();
 

@@ -5,7 +5,8 @@ public enum SystemStatus {
     IN_SYNC("in-sync"),
     WAITING("waiting"),
     REFUSED("refused"),
-    UNREACHABLE("unreachable");
+    UNREACHABLE("unreachable"),
+    NOT_VERIFIED("not-verified");
 
     private final String word;
 

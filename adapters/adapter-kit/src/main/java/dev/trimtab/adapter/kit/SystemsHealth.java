@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ public final class SystemsHealth {
 
     private final Clock clock;
     private final Consumer<TargetId> onChange;
+    private final Optional<String> unverifiable;
     private final Map<TargetId, SortedMap<URI, Health>> targets = new HashMap<>();
 
     /**
@@ -44,6 +46,12 @@ public final class SystemsHealth {
      * @param onChange is told which target's answer is another than before
      */
     public SystemsHealth(Clock clock, Consumer<TargetId> onChange) {
+        this(clock, onChange, Optional.empty());
+    }
+
+    /** @param unverifiable why a system that has accepted everything is {@code not-verified}; empty if it is in sync then */
+    public SystemsHealth(Clock clock, Consumer<TargetId> onChange, Optional<String> unverifiable) {
+        this.unverifiable = unverifiable;
         this.clock = clock;
         this.onChange = onChange;
     }
@@ -142,8 +150,9 @@ public final class SystemsHealth {
 
     private Health health(
             @Nullable Health before, @Nullable BackendException failure, @Nullable BackendRefusedException refusal) {
+        SystemStatus accepted = unverifiable.isPresent() ? SystemStatus.NOT_VERIFIED : SystemStatus.IN_SYNC;
         return failure == null
-                ? health(before, SystemStatus.IN_SYNC, "", refusal)
+                ? health(before, accepted, unverifiable.orElse(""), refusal)
                 : health(before, SystemStatus.after(failure), failure.reason(), refusal);
     }
 

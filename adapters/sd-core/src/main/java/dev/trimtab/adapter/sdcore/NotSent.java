@@ -4,12 +4,20 @@ import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.Omissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What of the Aether model SD-Core does not get, and why. */
 final class NotSent {
     private static final List<String> RADIO_SHARES = List.of("rrm-min", "rrm-max", "rrm-dedicated");
 
+    private static final String FABRIC = "trimtab-slicing:fabric";
+
     private NotSent() {}
+
+    /** Another adapter of the target accounts for this member; what is read gets no remark here. */
+    static void leaveToOthers(ConfigNode node, String member) {
+        var _ = node.subtree(member);
+    }
 
     static Omissions omissions() {
         return new Omissions()
@@ -27,6 +35,8 @@ final class NotSent {
                 .always(
                         "It is the address of a radio controller, not of a core.",
                         "/site/connectivity-service/ran-5g-service")
+                .always("It says where the shares of slices go.", "/site/small-cell/control-endpoint")
+                .always("It says where the fabric's part of slices goes.", "/site/fabric")
                 .always("SD-Core knows a cell by its name and tracking area.", "/site/small-cell/address")
                 .always("SD-Core knows a subscriber by the IMSI alone.", "/site/device/imei", "/site/sim-card/iccid")
                 .always(
@@ -94,15 +104,20 @@ final class NotSent {
     }
 
     /** Says it of the parts of a slice that SD-Core has no place for. */
-    static void ofSlice(ConfigNode slice, boolean hasUserPlane) {
+    static void ofSlice(ConfigNode slice, boolean hasUserPlane, Set<String> adapters) {
         for (ConfigNode rule : slice.list("priority-traffic-rule", "priority-traffic-rule-id")) {
             rule.notSent("SD-Core has no priority traffic rules for single devices.");
         }
         ConfigNode shares = slice.container("xapp");
         for (String share : RADIO_SHARES) {
-            if (shares.number(share, 0) != 0) {
-                shares.notSent(share, "Radio shares are for a radio controller, and SD-Core has none.");
+            if (shares.number(share, 0) != 0 && !adapters.contains("ocudu")) {
+                shares.notSent(share, "Radio shares are for base stations, and the target has no adapter ocudu.");
             }
+        }
+        if (adapters.contains("onos")) {
+            leaveToOthers(slice, FABRIC);
+        } else {
+            slice.notSent(FABRIC, "It is for the fabric, and the target has no adapter onos.");
         }
         ConfigNode mbr = slice.container("mbr");
         if (!hasUserPlane && (mbr.has("uplink") || mbr.has("downlink"))) {

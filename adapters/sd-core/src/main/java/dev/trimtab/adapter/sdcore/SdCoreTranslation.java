@@ -13,12 +13,14 @@ import dev.trimtab.adapter.kit.objects.Wanted;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +36,22 @@ public final class SdCoreTranslation implements Translation {
 
     static final String ISOLATED = "trimtab-aether:isolated";
 
+    /** The target's adapters; some of them send what SD-Core's does not. */
+    private final Set<String> adapters;
+
+    public SdCoreTranslation() {
+        this(Set.of());
+    }
+
+    private SdCoreTranslation(Set<String> adapters) {
+        this.adapters = adapters;
+    }
+
+    @Override
+    public Translation forTarget(TargetId target, Set<String> adapters) {
+        return new SdCoreTranslation(adapters);
+    }
+
     @Override
     public List<ConfigNode> parts(ConfigNode configuration) {
         return configuration.list("onf-site:site", "site-id");
@@ -47,12 +65,14 @@ public final class SdCoreTranslation implements Translation {
                 NotSent.ofIsolation(slice);
                 Optional<URI> own = ownCore(slice);
                 Optional<URI> core = own.isPresent() ? own : endpoint(core(site, slice), "endpoint");
-                Optional<URI> home = core.isPresent() ? core : userPlane(site, slice);
+                Optional<URI> home =
+                        core.isPresent() || adapters.contains(UserPlaneAdapter.NAME) ? core : userPlane(site, slice);
                 if (core.isEmpty()) {
                     NotSent.ofSliceWithoutCore(site, slice, groups(site, slice));
                 }
                 if (home.isPresent()) {
-                    new SliceTranslation(configuration, site, slice, home.get(), wanted).translate(core.isPresent());
+                    new SliceTranslation(configuration, site, slice, home.get(), wanted, adapters)
+                            .translate(core.isPresent());
                 }
             } catch (UntranslatableException e) {
                 wanted.refuse(places(site, slice), e);
@@ -88,7 +108,12 @@ public final class SdCoreTranslation implements Translation {
 
     /** One slice on its way to its core. */
     private record SliceTranslation(
-            ConfigNode configuration, ConfigNode site, ConfigNode slice, URI home, Wanted wanted) {
+            ConfigNode configuration,
+            ConfigNode site,
+            ConfigNode slice,
+            URI home,
+            Wanted wanted,
+            Set<String> adapters) {
 
         /** @param hasCore whether home is a core; it is the user plane otherwise */
         void translate(boolean hasCore) {
@@ -103,14 +128,16 @@ public final class SdCoreTranslation implements Translation {
                     add(Kinds.NETWORK_SLICE, home, NetworkSlices.body(configuration, site, slice, groups));
                 }
                 Optional<URI> userPlane = userPlane(site, slice);
-                if (userPlane.isPresent()) {
+                if (userPlane.isPresent() && adapters.contains(UserPlaneAdapter.NAME)) {
+                    NotSent.leaveToOthers(slice, "mbr");
+                } else if (userPlane.isPresent()) {
                     add(
                             Kinds.USER_PLANE_SLICE,
                             userPlane.get(),
                             UserPlaneSlices.body(site, slice, hasCore ? groups : List.of()));
                 }
                 if (hasCore) {
-                    NotSent.ofSlice(slice, userPlane.isPresent());
+                    NotSent.ofSlice(slice, userPlane.isPresent(), adapters);
                 }
             } catch (UntranslatableException e) {
                 wanted.refuse(home, e);
@@ -129,7 +156,7 @@ public final class SdCoreTranslation implements Translation {
     }
 
     /** The groups that may use the slice now. */
-    private static List<ConfigNode> groups(ConfigNode site, ConfigNode slice) throws UntranslatableException {
+    static List<ConfigNode> groups(ConfigNode site, ConfigNode slice) throws UntranslatableException {
         List<ConfigNode> groups = new ArrayList<>();
         for (ConfigNode member : slice.list("device-group", "device-group")) {
             if (member.isOn("enable")) {
@@ -149,7 +176,7 @@ public final class SdCoreTranslation implements Translation {
         return endpoint(slice.container(ISOLATED), "core-endpoint");
     }
 
-    private static Optional<URI> userPlane(ConfigNode site, ConfigNode slice) throws UntranslatableException {
+    static Optional<URI> userPlane(ConfigNode site, ConfigNode slice) throws UntranslatableException {
         return slice.has("upf")
                 ? endpoint(site.entry("upf", "upf-id", slice, "upf"), "config-endpoint")
                 : Optional.empty();

@@ -20,8 +20,7 @@ import java.util.stream.Collectors;
  */
 final class SliceMeters {
     private static final String QUALITY = "sliceQos";
-    private static final String SHARED =
-            "A user plane has one meter for all its slices, so it cannot limit this slice alone.";
+    static final String SHARED = "A user plane has one meter for all its slices, so it cannot limit this slice alone.";
 
     private SliceMeters() {}
 

@@ -23,11 +23,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -173,6 +175,7 @@ public final class AdapterHost implements AutoCloseable {
                         config.settings().getOrDefault(settings.name(), Map.of()),
                         isShared ? new ListedAccess(AdapterAccess.NONE, services.credentials()) : first.access,
                         target -> access(target, settings.name()),
+                        target -> embedded(target).map(Embedded::name).collect(Collectors.toSet()),
                         new RecordStorage(services.store(), name, services.generation()),
                         config.cache().resolve(name));
                 return new AdapterInstance(adapter, context);
@@ -236,9 +239,14 @@ public final class AdapterHost implements AutoCloseable {
     }
 
     private AdapterAccess configured(TargetId target, Predicate<String> adapter) {
+    private Stream<Embedded> embedded(TargetId target) {
         return services.targets().settings(target).stream()
                 .flatMap(settings -> settings.backends().values().stream())
-                .flatMap(connection -> Stream.ofNullable(connection.adapter()))
+                .flatMap(connection -> Stream.ofNullable(connection.adapter()));
+    }
+
+    private AdapterAccess configured(TargetId target, Predicate<String> adapter) {
+        return embedded(target)
                 .filter(embedded -> adapter.test(embedded.name()))
                 .map(Embedded::access)
                 .findFirst()
@@ -251,12 +259,18 @@ public final class AdapterHost implements AutoCloseable {
             Map<String, String> settings,
             Access access,
             Function<TargetId, Access> ofTargets,
+            Function<TargetId, Set<String>> adaptersOfTargets,
             Storage storage,
             Path cacheFolder)
             implements AdapterContext {
         @Override
         public Access access(TargetId target) {
             return ofTargets.apply(target);
+        }
+
+        @Override
+        public Set<String> adapters(TargetId target) {
+            return adaptersOfTargets.apply(target);
         }
     }
 

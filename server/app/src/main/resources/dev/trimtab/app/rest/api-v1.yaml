@@ -2559,7 +2559,7 @@ components:
             required: [name]
             properties:
               name: {type: string}
-              status: {type: string, enum: [in-sync, waiting, refused, unreachable]}
+              status: {type: string, enum: [in-sync, waiting, refused, unreachable, not-verified]}
               since: {type: string, format: date-time}
               reason: {type: string, description: In the system's own words where it gave any.}
               address: {type: string}

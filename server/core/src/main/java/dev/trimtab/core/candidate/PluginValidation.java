@@ -10,6 +10,7 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ChangedNode;
+import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.ProposedChange;
@@ -43,8 +44,9 @@ record PluginValidation(Plugin plugin, Principal by, TargetId target, ProposedCh
         var changed = new ArrayList<ChangedNode>();
         Set<Path> needed = new HashSet<>();
         for (Path schema : plugin.validated()) {
-            if (changed.addAll(changes.of(schema, part.edits()))) {
-                needed.addAll(plugin.context().getOrDefault(schema, Set.of()));
+            for (ChangedNode node : changes.of(schema, part.edits())) {
+                changed.add(node);
+                plugin.context().getOrDefault(schema, Set.of()).forEach(path -> needed.add(beside(path, node.path())));
             }
         }
         Map<Path, String> context = new HashMap<>();
@@ -55,6 +57,21 @@ record PluginValidation(Plugin plugin, Principal by, TargetId target, ProposedCh
                 command.principal(),
                 part.tree().target(),
                 new ProposedChange(changed, context, command.isUndo()));
+    }
+
+    /** A context path with the changed node's keys in the leading elements that ask for them. */
+    private static Path beside(Path context, Path changed) {
+        List<PathElement> elements = new ArrayList<>(context.elements());
+        for (int i = 0; i < Math.min(elements.size(), changed.elements().size()); i++) {
+            PathElement own = changed.elements().get(i);
+            if (!elements.get(i).name().equals(own.name())) {
+                break;
+            }
+            if (elements.get(i).keys().containsValue(ModelPlugin.SAME_ENTRY)) {
+                elements.set(i, own);
+            }
+        }
+        return new Path(elements);
     }
 
     @Override
@@ -86,9 +103,9 @@ record PluginValidation(Plugin plugin, Principal by, TargetId target, ProposedCh
             return List.copyOf(nodes.values());
         }
 
-        /** Every instance after the change. */
+        /** Every instance after the change, within the entries that the path names. */
         Map<Path, String> all(Path schema) {
-            return json(pattern(schema, Path.ROOT), after);
+            return json(pattern(schema, schema), after);
         }
 
         /** Whether the one leads to the other, by their names. */

@@ -7,6 +7,8 @@ import dev.trimtab.adapter.kit.UserOrderedList;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.math.BigInteger;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -240,6 +242,20 @@ public final class ConfigNode {
     public String text(String leaf) throws UntranslatableException {
         return optionalText(leaf)
                 .orElseThrow(() -> new UntranslatableException(path.child(leaf), "is needed by the system"));
+    }
+
+    /** The URL of a system, without a slash at its end. */
+    public URI address(String leaf) throws UntranslatableException {
+        String text = text(leaf);
+        try {
+            URI address = new URI(text.replaceFirst("/+$", ""));
+            if (address.getHost() != null && address.getPort() <= 0xffff) {
+                return address;
+            }
+        } catch (URISyntaxException _) {
+            // Told below.
+        }
+        throw new UntranslatableException(path.child(plain(leaf)), text, "has no valid host and port");
     }
 
     public Optional<String> optionalText(String leaf) {

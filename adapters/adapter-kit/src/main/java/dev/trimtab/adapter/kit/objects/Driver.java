@@ -171,7 +171,7 @@ final class Driver {
 
         private void delete(ObjectKey key) throws BackendException {
             try {
-                if (key.kind().isReadable()) {
+                if (client.canDelete(key.kind())) {
                     writes.delete(key);
                 }
             } catch (BackendRefusedException e) {

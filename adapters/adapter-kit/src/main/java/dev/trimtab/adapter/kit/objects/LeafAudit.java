@@ -47,7 +47,7 @@ final class LeafAudit {
     /** The remarks for a node and everything below it. */
     List<Remark> of(ConfigNode node) {
         Path path = node.path();
-        if (!skipped.test(path)) {
+        if (!omissions.leavesTheRest() && !skipped.test(path)) {
             String schema = path.elements().stream()
                     .map(element -> "/" + element.name())
                     .collect(Collectors.joining());

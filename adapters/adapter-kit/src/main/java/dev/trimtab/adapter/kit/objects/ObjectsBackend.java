@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,8 @@ public final class ObjectsBackend implements Backend {
     private final Ledgers ledgers;
     private final AllowedHosts hosts;
     private final Map<URI, Watched> systems = new ConcurrentHashMap<>();
-    private final Map<TargetId, Translator> translators = new ConcurrentHashMap<>();
+    private final Function<TargetId, Set<String>> adapters;
+    private final Map<TargetId, TargetTranslator> translators = new ConcurrentHashMap<>();
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
     private final Map<TargetId, Map<URI, Recovery>> recoveries = new ConcurrentHashMap<>();
     /** What the systems that did not accept a target's last change were to hold, if that change was refused. */
@@ -67,8 +69,11 @@ public final class ObjectsBackend implements Backend {
 
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
-    private final SystemsHealth health = new SystemsHealth(Clock.systemUTC(), target -> onStateChange.accept(target));
+    private final SystemsHealth health;
     private boolean isResumed;
+
+    /** @param adapters those that the target had when the translator was made */
+    private record TargetTranslator(Set<String> adapters, Translator translator) {}
 
     /**
      * What a system was to hold.
@@ -93,7 +98,8 @@ public final class ObjectsBackend implements Backend {
                 settings,
                 Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
                 forgotten,
-                AllowedHosts.ALL);
+                AllowedHosts.ALL,
+                _ -> Set.of());
     }
 
     /**
@@ -121,7 +127,8 @@ public final class ObjectsBackend implements Backend {
                 settings,
                 Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
                 forgotten,
-                AllowedHosts.of(context));
+                AllowedHosts.of(context),
+                context::adapters);
     }
 
     private ObjectsBackend(
@@ -130,8 +137,12 @@ public final class ObjectsBackend implements Backend {
             ObjectsSettings settings,
             Ledgers ledgers,
             Set<URI> forgotten,
-            AllowedHosts hosts)
+            AllowedHosts hosts,
+            Function<TargetId, Set<String>> adapters)
             throws IOException {
+        this.adapters = adapters;
+        this.health =
+                new SystemsHealth(Clock.systemUTC(), target -> onStateChange.accept(target), client.unverifiable());
         this.translation = translation;
         this.hasOwnState = overridesState(translation);
         this.client = client;
@@ -220,7 +231,17 @@ public final class ObjectsBackend implements Backend {
     }
 
     private Translator translator(TargetId target) {
-        return translators.computeIfAbsent(target, _ -> new Translator(translation, ledgers.heldFor(target)));
+        Set<String> present = adapters.apply(target);
+        return translators
+                .compute(
+                        target,
+                        (_, known) -> known != null && known.adapters().equals(present)
+                                ? known
+                                : new TargetTranslator(
+                                        present,
+                                        new Translator(
+                                                translation.forTarget(target, present), ledgers.heldFor(target))))
+                .translator();
     }
 
     @Override

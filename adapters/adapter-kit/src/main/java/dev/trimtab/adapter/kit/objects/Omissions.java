@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Omissions {
     private final Map<String, String> always = new HashMap<>();
     private final Map<String, String> unused = new HashMap<>();
+    private boolean leavesTheRest;
 
     /** These nodes are never sent. A name without a slash stands for every node of that name. */
     public Omissions always(String reason, String... nodes) {
@@ -24,6 +25,16 @@ public final class Omissions {
     public Omissions ifUnused(String reason, String... nodes) {
         List.of(nodes).forEach(node -> unused.put(node, reason));
         return this;
+    }
+
+    /** The adapter is for one aspect of a model, and other adapters account for the rest: what it does not read gets no remark. */
+    public Omissions leavingTheRest() {
+        leavesTheRest = true;
+        return this;
+    }
+
+    boolean leavesTheRest() {
+        return leavesTheRest;
     }
 
     @Nullable String reasonAlways(String node, String name) {

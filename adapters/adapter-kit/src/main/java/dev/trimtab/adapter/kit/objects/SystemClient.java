@@ -37,8 +37,18 @@ public interface SystemClient extends AutoCloseable {
         return false;
     }
 
-    /** Deletes an object; one that is not there is as good as deleted. Not called for kinds that cannot be read. */
+    /** Deletes an object; one that is not there is as good as deleted. See {@link #canDelete}. */
     void delete(ObjectKey key) throws BackendException;
+
+    /** Whether {@link #delete} is called for a kind. Other objects are only forgotten. */
+    default boolean canDelete(ObjectKind kind) {
+        return kind.isReadable();
+    }
+
+    /** Why nobody can know what the systems hold; they are then {@code not-verified} instead of {@code in-sync}. Always the same answer. */
+    default Optional<String> unverifiable() {
+        return Optional.empty();
+    }
 
     /**
      * What an endpoint holds of these objects; the ones that it does not hold are left out.

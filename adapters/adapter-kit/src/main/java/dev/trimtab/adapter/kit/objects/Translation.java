@@ -3,9 +3,11 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Says which objects the systems must hold for a configuration. Touches nothing: no socket, no clock, no memory of its own. */
 public interface Translation {
@@ -24,6 +26,15 @@ public interface Translation {
      * @throws UntranslatableException when it cannot be said which system the part is for; what the systems hold of it stays
      */
     void translate(ConfigNode configuration, ConfigNode part, Wanted wanted) throws UntranslatableException;
+
+    /**
+     * The translation for one target, if that depends on more than its configuration. Asked again when the target's adapters change.
+     *
+     * @param adapters the names of those that the target has inside the server, so that one can leave a node to another
+     */
+    default Translation forTarget(TargetId target, Set<String> adapters) {
+        return this;
+    }
 
     /** Settles what concerns the objects of several parts. Called for every configuration, after its parts are translated. */
     default void combine(Combination all) {}

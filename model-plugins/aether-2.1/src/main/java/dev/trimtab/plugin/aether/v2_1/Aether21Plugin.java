@@ -4,8 +4,15 @@ import dev.trimtab.model.Migration;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.ProposedChange;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
 import dev.trimtab.model.YangResources;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Model {@code aether} 2.1.0, with the way from 2.0.0 and back. */
 public final class Aether21Plugin implements ModelPlugin {
@@ -21,6 +28,7 @@ public final class Aether21Plugin implements ModelPlugin {
                             "onf-template",
                             "onf-traffic-class",
                             "trimtab-aether",
+                            "trimtab-slicing",
                             "trimtab-subscribers")
                     .imported("yang/aether/2.1.0", "trimtab-constraints")
                     .imported("META-INF/yang", "ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15")
@@ -29,6 +37,27 @@ public final class Aether21Plugin implements ModelPlugin {
     @Override
     public ModelDescription describe() {
         return description;
+    }
+
+    @Override
+    public Set<Path> validatedPaths() {
+        return Set.of(RadioShares.PATH, FabricClassifiers.PATH);
+    }
+
+    @Override
+    public Map<Path, Set<Path>> contextPaths() {
+        return Map.of(
+                RadioShares.PATH, Set.of(SliceChanges.ofSameSite(RadioShares.PATH)),
+                FabricClassifiers.PATH, Set.of(SliceChanges.ofSameSite(FabricClassifiers.PATH)));
+    }
+
+    @Override
+    public List<Violation> validate(TargetId target, ProposedChange change) {
+        List<Violation> violations = new ArrayList<>();
+        SliceChanges.bySite(change, RadioShares.PATH).forEach(site -> violations.addAll(RadioShares.check(site)));
+        SliceChanges.bySite(change, FabricClassifiers.PATH)
+                .forEach(site -> violations.addAll(FabricClassifiers.check(site)));
+        return violations;
     }
 
     @Override

@@ -216,6 +216,9 @@ public final class DriftWatch implements Controller {
     /** @return when to look again */
     private Duration check() {
         known = false;
+        if (context.report().hasUnverifiableSystem()) {
+            return interval;
+        }
         List<TargetSnapshot> held = context.held().snapshots();
         boolean isConfirmed = held.size() == 1 && context.held().confirmed().isPresent();
         if (backend.session() == 0 || !isConfirmed || !context.report().areSystemsInSync()) {

@@ -220,6 +220,11 @@ public final class StateReport {
         return systems.stream().allMatch(system -> system.status() == SystemHealth.Status.IN_SYNC);
     }
 
+    /** Whether a system behind the backend cannot be asked what it holds. */
+    public synchronized boolean hasUnverifiableSystem() {
+        return systems.stream().anyMatch(system -> system.status() == SystemHealth.Status.NOT_VERIFIED);
+    }
+
     private Path entry(SystemHealth system) {
         return state.child(new PathElement("system", Map.of("name", system.name())));
     }
@@ -236,11 +241,13 @@ public final class StateReport {
                 .max(Comparator.naturalOrder())
                 .orElse(SystemHealth.Status.IN_SYNC);
         return switch (worst) {
-            case IN_SYNC -> {
+            case IN_SYNC, NOT_VERIFIED -> {
                 if (differences > 0) {
                     yield "drifted";
                 }
-                yield awaitsLateSet || !unverified.isEmpty() ? "not-verified" : "in-sync";
+                yield awaitsLateSet || !unverified.isEmpty() || worst == SystemHealth.Status.NOT_VERIFIED
+                        ? "not-verified"
+                        : "in-sync";
             }
             case WAITING -> "pending";
             case REFUSED, UNREACHABLE -> worst.text();

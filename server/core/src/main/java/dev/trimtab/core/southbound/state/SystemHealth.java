@@ -13,6 +13,7 @@ record SystemHealth(String name, Status status, Map<String, String> leaves) {
     /** From the best to the worst. */
     enum Status {
         IN_SYNC("in-sync"),
+        NOT_VERIFIED("not-verified"),
         WAITING("waiting"),
         UNREACHABLE("unreachable"),
         REFUSED("refused");

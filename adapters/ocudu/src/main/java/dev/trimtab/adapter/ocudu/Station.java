@@ -1,0 +1,158 @@
+package dev.trimtab.adapter.ocudu;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** The WebSocket to one base station. Answers name no request, so one command runs at a time. Thread-safe. */
+final class Station implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int ANSWER_CHARACTERS_MAX = 65_536;
+    private static final String COMMAND = "rrm_policy_ratio_set";
+
+    private final HttpClient http;
+    private final URI address;
+    private final Runnable onLost;
+    private volatile @Nullable Connection connection;
+    private long connections;
+
+    /** @param onLost is told when the base station ends the connection */
+    Station(HttpClient http, URI address, Runnable onLost) {
+        this.http = http;
+        this.address = address;
+        this.onLost = onLost;
+    }
+
+    /** Connects unless it is connected, and returns the connection's number, from 1. */
+    synchronized long connect() throws BackendUnavailableException {
+        open();
+        return connections;
+    }
+
+    /** Sends a policy; returns the base station's error, or empty if it has accepted it. */
+    synchronized Optional<String> set(JsonNode policy) throws BackendUnavailableException {
+        ObjectNode command = JSON.createObjectNode().put("cmd", COMMAND).set("policies", policy);
+        String text = await(open().send(command.toString()));
+        try {
+            JsonNode answer = JSON.readTree(text);
+            if (answer.has("error")) {
+                return Optional.of(answer.get("error").asText());
+            }
+            if (answer.path("cmd").asText().equals(COMMAND)) {
+                return Optional.empty();
+            }
+        } catch (JsonProcessingException _) {
+            // Told below.
+        }
+        close();
+        throw new BackendUnavailableException(address + " does not answer like the remote control of OCUDU");
+    }
+
+    private Connection open() throws BackendUnavailableException {
+        Connection present = connection;
+        if (present == null || present.isEnded) {
+            close();
+            present = new Connection();
+            present.socket =
+                    await(http.newWebSocketBuilder().connectTimeout(TIMEOUT).buildAsync(address, present));
+            connection = present;
+            connections++;
+        }
+        return present;
+    }
+
+    /** After a failure the connection is dropped: a late answer would be taken for that of the next command. */
+    private <T> T await(CompletableFuture<T> result) throws BackendUnavailableException {
+        try {
+            return result.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            close();
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            String reason = switch (cause) {
+                case ConnectException _ -> "it takes no connections";
+                case TimeoutException _ -> "no answer within " + TIMEOUT.toSeconds() + " s";
+                default -> Objects.requireNonNullElse(cause.getMessage(), "it is no WebSocket server");
+            };
+            throw new BackendUnavailableException(address + " does not answer: " + reason, cause);
+        } catch (InterruptedException e) {
+            close();
+            Thread.currentThread().interrupt();
+            throw new BackendUnavailableException(address + " was not waited for: the adapter stops", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        Connection present = connection;
+        if (present != null) {
+            present.end("the connection was closed");
+        }
+    }
+
+    private final class Connection implements WebSocket.Listener {
+        private final StringBuilder parts = new StringBuilder();
+        private volatile @Nullable WebSocket socket;
+        private volatile CompletableFuture<String> answer = new CompletableFuture<>();
+        private volatile boolean isEnded;
+
+        CompletableFuture<String> send(String text) {
+            var expected = new CompletableFuture<String>();
+            answer = expected;
+            return Objects.requireNonNull(socket).sendText(text, true).thenCompose(_ -> expected);
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean isLast) {
+            parts.append(part);
+            if (parts.length() > ANSWER_CHARACTERS_MAX) {
+                end("its answer is too long");
+            } else if (isLast) {
+                answer.complete(parts.toString());
+                parts.setLength(0);
+            }
+            from.request(1);
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+            lose();
+            return null;
+        }
+
+        @Override
+        public void onError(WebSocket from, Throwable error) {
+            lose();
+        }
+
+        private void lose() {
+            if (!isEnded) {
+                end("it has closed the connection");
+                onLost.run();
+            }
+        }
+
+        private void end(String reason) {
+            isEnded = true;
+            Optional.ofNullable(socket).ifPresent(WebSocket::abort);
+            answer.completeExceptionally(new IOException(reason));
+        }
+    }
+}

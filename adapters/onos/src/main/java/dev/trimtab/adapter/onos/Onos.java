@@ -1,0 +1,156 @@
+package dev.trimtab.adapter.onos;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.adapter.kit.Access;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.http.Answer;
+import dev.trimtab.adapter.kit.http.Authorities;
+import dev.trimtab.adapter.kit.http.HttpPatience;
+import dev.trimtab.adapter.kit.http.JsonHttp;
+import dev.trimtab.adapter.kit.http.Login;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Requests to the REST API of ONOS. Thread-safe. */
+final class Onos implements AutoCloseable {
+    static final String CONFIGURATION = "/onos/v1/network/configuration";
+    private static final int PARTIAL_FAILURE = 207;
+    private static final Duration POLL_MAX = Duration.ofMillis(200);
+
+    private final JsonHttp http;
+    private final Duration readBack;
+
+    /** Something that ONOS is asked. */
+    interface Condition {
+        boolean holds() throws BackendException;
+    }
+
+    private Onos(JsonHttp http, Duration readBack) {
+        this.http = http;
+        this.readBack = readBack;
+    }
+
+    /** @throws IllegalArgumentException if an option is unknown or wrong */
+    static Onos of(Map<String, String> options, Access access) {
+        if (!Set.of("credentials", "read-back-ms").containsAll(options.keySet())) {
+            throw new IllegalArgumentException("the adapter onos has only the options credentials and read-back-ms");
+        }
+        String millis = options.getOrDefault("read-back-ms", "3000");
+        if (!millis.matches("[1-9]\\d{0,4}")) {
+            throw new IllegalArgumentException("option read-back-ms: expected 1 to 99999");
+        }
+        var readBack = Duration.ofMillis(Long.parseLong(millis));
+        String credentials = options.get("credentials");
+        if (credentials == null) {
+            return new Onos(new JsonHttp(HttpPatience.defaults(), Login.NONE), readBack);
+        }
+        try {
+            Path folder = access.credentials(credentials);
+            Login login = (_, _) -> basic(folder);
+            return new Onos(new JsonHttp(HttpPatience.defaults(), login, Authorities.ofCredentials(folder)), readBack);
+        } catch (BackendRefusedException e) {
+            throw new IllegalArgumentException(e.reason(), e);
+        }
+    }
+
+    /** Read for each request, so that a new password counts at once. */
+    private static Optional<String> basic(Path folder) throws BackendRefusedException {
+        try {
+            String account = Files.readString(folder.resolve("username")).strip() + ":"
+                    + Files.readString(folder.resolve("password")).strip();
+            return Optional.of("Basic " + Base64.getEncoder().encodeToString(account.getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException _) {
+            throw new BackendRefusedException(
+                    "the credentials " + folder.getFileName() + " need the files username and password");
+        }
+    }
+
+    /** A missing node for 404. */
+    JsonNode get(URI onos, String path) throws BackendException {
+        Answer answer = send("GET", onos, path, null);
+        return answer.status() == 404
+                ? MissingNode.getInstance()
+                : answer.orRefuse(onos + path).json();
+    }
+
+    void post(URI onos, String path, @Nullable JsonNode body) throws BackendException {
+        Answer answer = send("POST", onos, path, body).orRefuse(onos + path);
+        if (answer.status() == PARTIAL_FAILURE) {
+            String reasons = answer.json()
+                    .path("message")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .collect(Collectors.joining("; "));
+            throw new BackendRefusedException(onos + " has refused a part of the configuration: " + reasons);
+        }
+    }
+
+    void delete(URI onos, String path, @Nullable JsonNode body) throws BackendException {
+        Answer answer = send("DELETE", onos, path, body);
+        if (answer.status() != 404) {
+            answer.orRefuse(onos + path);
+        }
+    }
+
+    private Answer send(String method, URI onos, String path, @Nullable JsonNode body) throws BackendException {
+        Answer answer = http.send(method, URI.create(onos + path), body);
+        if (answer.status() == 401) {
+            throw new BackendRefusedException(onos + " wants another login; see the backend's option credentials");
+        }
+        return answer;
+    }
+
+    /** ONOS answers before it has done the work, and then only logs a failure. So this polls, and refuses if nothing comes of it. */
+    void await(Condition condition, String otherwise) throws BackendException {
+        if (!eventually(condition)) {
+            throw new BackendRefusedException(otherwise);
+        }
+    }
+
+    boolean eventually(Condition condition) throws BackendException {
+        long end = System.nanoTime() + readBack.toNanos();
+        Duration pause = Duration.ofMillis(1);
+        while (!condition.holds()) {
+            if (System.nanoTime() - end > 0) {
+                return false;
+            }
+            try {
+                Thread.sleep(pause);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new BackendUnavailableException("ONOS was not waited for: the adapter stops", e);
+            }
+            pause = Collections.min(List.of(pause.multipliedBy(2), POLL_MAX));
+        }
+        return true;
+    }
+
+    /** Equal as JSON text is: a number is the same in any width. */
+    static boolean same(JsonNode one, JsonNode other) {
+        return one.equals(
+                (a, b) -> a.isNumber() && b.isNumber()
+                        ? a.decimalValue().compareTo(b.decimalValue())
+                        : a.equals(b) ? 0 : 1,
+                other);
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}
