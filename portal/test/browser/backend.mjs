@@ -27,6 +27,11 @@ export class Backend {
     return Backend.start(demo('kubernetes.SimulatedClustersMain', ...bundles), /simulated clusters: (.+)/);
   }
 
+  /** Core, user plane, fabric and base station of one site; `at` is JSON with a `target` and its configuration. */
+  static site() {
+    return Backend.start(demo('slice.SimulatedSiteMain'), /simulated site: (.+)/);
+  }
+
   static async start(args, ready) {
     const java = process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/java` : 'java';
     const backend = new Backend();

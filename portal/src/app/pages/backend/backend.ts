@@ -24,6 +24,7 @@ import { Sync } from '../../ui/sync';
 
 const WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: string }> = {
   'in-sync': { tone: 'good', text: 'has everything' },
+  'not-verified': { tone: 'neutral', text: 'has accepted everything, and cannot be asked' },
   waiting: { tone: 'waiting', text: 'still gets changes' },
   refused: { tone: 'bad', text: 'refuses the configuration' },
   unreachable: { tone: 'bad', text: 'does not answer' },

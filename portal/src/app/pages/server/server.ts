@@ -13,6 +13,7 @@ import { RouterLink } from '@angular/router';
         <p>A copy of every configuration, the history and the users, as one file. The server goes on serving meanwhile.</p>
         <p class="soft">Keep it secret: it has everything that the server knows. <code>trimtab restore FILE</code> starts an empty server from it.</p>
         <a class="button main" href="/api/v1/backup" download>Download a backup</a>
+        <a routerLink="/targets/system" [queryParams]="{ path: '/system/backups' }">Scheduled backups: last success and error</a>
       </section>
       <section class="card">
         <h2>History</h2>

@@ -31,8 +31,8 @@ final class AdminClient implements AutoCloseable {
     }
 
     /** A write that returns when the backends have applied it. */
-    void apply(String method, String path, String body) {
-        answer(request(method, path, body).header("Prefer", "wait=60"), status -> status < 300 && status != 202);
+    String apply(String method, String path, String body) {
+        return answer(request(method, path, body).header("Prefer", "wait=60"), status -> status < 300 && status != 202);
     }
 
     private HttpRequest.Builder request(String method, String path, String body) {

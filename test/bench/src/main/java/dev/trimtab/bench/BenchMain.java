@@ -88,6 +88,9 @@ public final class BenchMain {
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }
+        if (isAsked(names, "slice.")) {
+            new SliceBench(folder).run(show);
+        }
         if (isAsked(names, "capacity.")) {
             new CapacityBench(folder).run(show);
         }

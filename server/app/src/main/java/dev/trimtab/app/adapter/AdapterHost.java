@@ -238,7 +238,6 @@ public final class AdapterHost implements AutoCloseable {
         return new ListedAccess(listed, credentials);
     }
 
-    private AdapterAccess configured(TargetId target, Predicate<String> adapter) {
     private Stream<Embedded> embedded(TargetId target) {
         return services.targets().settings(target).stream()
                 .flatMap(settings -> settings.backends().values().stream())

@@ -407,7 +407,7 @@ public final class RestServer implements AutoCloseable {
     }
 
     private void models(ResourceRoutes routes, SessionResource session) {
-        var patch = new AetherPatchResource(services.reads(), changes, settings);
+        var patch = new AetherPatchResource(configurations, changes, settings);
         routes.add("/aether-roc-api", Map.of(PATCH, session.known(patch::patch)));
         routes.add("/api/v1/targets/{target}/data", nodes(NodeUrls.OF_DATA, session));
         Map<HandlerType, Handler> ofModel = nodes(NodeUrls.OF_MODEL, session);

@@ -9,6 +9,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.plugin.aether.v2_0.Aether20Plugin;
+import dev.trimtab.plugin.fabric.FabricPlugin;
 import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -73,6 +74,7 @@ final class HintsTest {
     @Test
     void hintsOfLifecycleNameWhatIsInTheModel() throws IOException {
         assertHintsFit(LoadedModel.load(new LifecyclePlugin().describe()), "/yang/lifecycle/1.0.0/hints.json");
+        assertHintsFit(LoadedModel.load(new FabricPlugin().describe()), "/yang/fabric/1.0.0/hints.json");
     }
 
     private static void assertHintsFit(LoadedModel model, String hints) throws IOException {

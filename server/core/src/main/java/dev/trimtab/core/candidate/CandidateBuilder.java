@@ -210,7 +210,7 @@ public final class CandidateBuilder {
         return Step.decode(model, root, operations, mistakes);
     }
 
-    private void execute(Step step, LoadedModel model, TreeDraft draft) {
+    static void execute(Step step, LoadedModel model, TreeDraft draft) {
         switch (step) {
             case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
             case Step.Check check -> check.requireHolds(model, draft);

@@ -10,6 +10,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.Mistakes;
+import dev.trimtab.core.candidate.OtherVersion;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Step;
 import dev.trimtab.core.candidate.Stopwatch;
@@ -43,6 +44,7 @@ import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -82,6 +84,7 @@ public final class TransactionService implements AutoCloseable {
     private final AllocatedValues allocated;
     private final EarlierTargets earlierTargets;
     private final Models models;
+    private final Plugins plugins;
     private final VisibleFailures failures;
     private final Targets targets;
     private final Authorizer authorizer;
@@ -118,6 +121,7 @@ public final class TransactionService implements AutoCloseable {
         this.allocated = new AllocatedValues(models, targets, authorizer);
         this.earlierTargets = new EarlierTargets(store, models);
         this.models = models;
+        this.plugins = plugins;
         this.failures = new VisibleFailures(authorizer);
         this.targets = targets;
         this.authorizer = authorizer;
@@ -301,6 +305,11 @@ public final class TransactionService implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw PendingCommand.GIVEN_UP.asException();
         }
+    }
+
+    /** The way between two versions of a model; empty unless plugins bring migrations in both directions. */
+    public Optional<OtherVersion> otherVersion(ServedModel own, ServedModel other) {
+        return OtherVersion.find(own, other, models, plugins);
     }
 
     /**

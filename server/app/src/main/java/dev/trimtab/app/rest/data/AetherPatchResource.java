@@ -4,25 +4,29 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.http.RestSettings;
 import dev.trimtab.app.rest.http.WriteOptions;
+import dev.trimtab.app.rest.node.Configurations;
 import dev.trimtab.app.rest.node.ModelRequest;
 import dev.trimtab.app.rest.transaction.Changes;
-import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import io.javalin.http.Context;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * {@code PATCH /aether-roc-api}: many objects of several targets in one transaction, in the form that Aether's users know.
@@ -38,12 +42,14 @@ public final class AetherPatchResource {
     private static final Set<String> EXTENSIONS =
             Set.of("transaction-strategy-111", "change-name-100", "model-version-101", "model-type-102");
 
-    private final ReadService reads;
+    private final Configurations configurations;
+    private final OtherVersionWrites writes;
     private final Changes changes;
     private final RestSettings settings;
 
-    public AetherPatchResource(ReadService reads, Changes changes, RestSettings settings) {
-        this.reads = reads;
+    public AetherPatchResource(Configurations configurations, Changes changes, RestSettings settings) {
+        this.configurations = configurations;
+        this.writes = new OtherVersionWrites(configurations, changes);
         this.changes = changes;
         this.settings = settings;
     }
@@ -54,23 +60,25 @@ public final class AetherPatchResource {
         JsonNode extensions = body.path("Extensions");
         requireKnown(extensions, EXTENSIONS, "Extensions");
         WriteOptions options = options(ctx, extensions);
-        Map<TargetId, AetherPatch> patches = patches(principal, body);
+        Map<TargetId, ModelId> versions = new HashMap<>();
+        Map<TargetId, AetherPatch> patches = patches(principal, body, versions);
         List<Operation> operations = patches.values().stream()
                 .flatMap(patch -> patch.operations().stream())
                 .toList();
         var request = new Changes.Request(principal, operations, Map.of(), options);
-        patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request));
-        changes.answer(ctx, principal, changes.commit(request), options, 200);
+        patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request, versions));
+        changes.answer(ctx, principal, writes.commit(request, versions), options, 200);
     }
 
     /** What is wrong with identifiers is told with everything else that is wrong, which a dry run finds. */
-    private void failIfInvalid(TargetId target, List<Violation> identifiers, Changes.Request request) {
+    private void failIfInvalid(
+            TargetId target, List<Violation> identifiers, Changes.Request request, Map<TargetId, ModelId> versions) {
         if (identifiers.isEmpty()) {
             return;
         }
         List<Violation> violations = new ArrayList<>(identifiers);
         try {
-            changes.commit(request.dryRun());
+            writes.commit(request.dryRun(), versions);
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.Invalid(TargetId other, var found) && other.equals(target)) {
                 violations.addAll(found);
@@ -100,7 +108,9 @@ public final class AetherPatchResource {
         return synchronous && options.patience().isEmpty() ? options.waiting(settings.waitDefault()) : options;
     }
 
-    private Map<TargetId, AetherPatch> patches(Principal principal, JsonNode body) {
+    /** @param versions gets the version that the objects of a target are written for, if the target has another one */
+    private Map<TargetId, AetherPatch> patches(Principal principal, JsonNode body, Map<TargetId, ModelId> versions) {
+        Map<TargetId, LoadedModel> models = new HashMap<>();
         String fallback = body.path("default-target").asText("");
         Map<TargetId, AetherPatch> patches = new LinkedHashMap<>();
         for (String part : List.of("Deletes", "Updates")) {
@@ -109,7 +119,7 @@ public final class AetherPatchResource {
                 for (JsonNode object : value.isArray() ? value : List.of(value)) {
                     TargetId target = target(object, fallback);
                     LoadedModel model =
-                            reads.read(principal, Action.READ, target).model();
+                            models.computeIfAbsent(target, _ -> model(principal, target, element.getKey(), versions));
                     AetherPatch patch = patches.computeIfAbsent(target, AetherPatch::new);
                     SchemaNode node = element(model, element.getKey());
                     if (part.equals("Deletes")) {
@@ -121,6 +131,17 @@ public final class AetherPatchResource {
             }
         }
         return patches;
+    }
+
+    /** The first element for a target says which version all of them are written for. */
+    private LoadedModel model(Principal principal, TargetId target, String element, Map<TargetId, ModelId> versions) {
+        VisibleTarget own = configurations.present(principal, target);
+        Predicate<ModelId> named = model -> element.endsWith("-" + model.version());
+        Optional<VisibleTarget> other = named.test(own.model().id())
+                ? Optional.empty()
+                : configurations.versions().show(own, named);
+        other.ifPresent(shown -> versions.put(target, shown.model().id()));
+        return other.orElse(own).model();
     }
 
     private static TargetId target(JsonNode object, String fallback) {

@@ -50,13 +50,13 @@ public final class Conditions {
     private final Configurations configurations;
     private final PastService past;
     private final Fingerprints fingerprints;
-    private final Changes changes;
+    private final OtherVersionWrites changes;
 
     public Conditions(Configurations configurations, PastService past, Fingerprints fingerprints, Changes changes) {
         this.configurations = configurations;
         this.past = past;
         this.fingerprints = fingerprints;
-        this.changes = changes;
+        this.changes = new OtherVersionWrites(configurations, changes);
     }
 
     CommitResult commit(
@@ -72,7 +72,11 @@ public final class Conditions {
                 .map(revision -> Map.of(request.target(), revision))
                 .orElse(Map.of());
         try {
-            return changes.commit(new Changes.Request(principal, conditional, expected, options));
+            return changes.commit(
+                    new Changes.Request(principal, conditional, expected, options),
+                    request.isOtherVersion()
+                            ? Map.of(request.target(), request.visible().model().id())
+                            : Map.of());
         } catch (FailureException e) {
             throw match.map(tags -> refusal(principal, request, tags, e)).orElse(e);
         }
@@ -149,6 +153,9 @@ public final class Conditions {
     /** Tells what the client has seen, if that is not long ago, and what is there now. */
     private ProblemException overtaken(
             Principal principal, ModelRequest request, List<Long> seen, Failure.FailedPrecondition failure) {
+        if (request.isOtherVersion()) {
+            return TagList.failed(failure.message());
+        }
         VisibleTarget present = configurations.present(principal, request.target());
         Instance place = PathResolver.resolve(present.model(), request.path());
         ArrayNode conflicts = Problem.places(failure.conflicts());

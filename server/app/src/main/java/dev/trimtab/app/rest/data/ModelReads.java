@@ -57,8 +57,8 @@ public final class ModelReads {
     public void get(Context ctx, Principal principal) {
         Query query = urls.query(ctx, Configurations.OF_ONE, PARAMETERS, ListPages.PARAMETERS);
         Media media = Media.accepted(ctx);
-        ModelRequest request =
-                ModelRequest.of(ctx, urls, Verb.GET, target -> configurations.one(query, principal, target));
+        ModelRequest request = ModelRequest.of(
+                ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
         Content content = content(query);
         boolean defaults = query.truth("defaults", true);
         int depth = (int) query.number("depth", 0, DEPTH_MAX, 0);
@@ -108,7 +108,12 @@ public final class ModelReads {
 
     /** Says what can be done to the resource, to OPTIONS and to methods that no resource of a model has. */
     public void options(Context ctx, Principal principal) {
-        ResourcePath place = ModelRequest.of(ctx, urls, Verb.GET, target -> configurations.present(principal, target))
+        ResourcePath place = ModelRequest.of(
+                        ctx,
+                        urls,
+                        Verb.GET,
+                        configurations.versions(),
+                        target -> configurations.present(principal, target))
                 .place();
         ResourceRoutes.allow(ctx, place.allowed());
     }

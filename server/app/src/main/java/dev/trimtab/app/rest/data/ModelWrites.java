@@ -99,7 +99,8 @@ public final class ModelWrites {
     }
 
     private ModelRequest request(Context ctx, Principal principal, Verb verb) {
-        return ModelRequest.of(ctx, urls, verb, target -> configurations.present(principal, target));
+        return ModelRequest.of(
+                ctx, urls, verb, configurations.versions(), target -> configurations.present(principal, target));
     }
 
     private WriteOptions options(Context ctx) {
@@ -151,12 +152,18 @@ public final class ModelWrites {
         boolean isNew = switch (created) {
             case NEVER -> false;
             case ALWAYS -> true;
-            case IF_NEW -> isNew(change, path);
+            case IF_NEW ->
+                request.isOtherVersion()
+                        ? change != null
+                                && request.visible()
+                                        .find(path, Content.CONFIG, false)
+                                        .isEmpty()
+                        : isNew(change, path);
         };
         if (isNew && !options.dryRun()) {
             ctx.header("Location", request.url(path));
         }
-        if (change != null && !options.dryRun()) {
+        if (change != null && !options.dryRun() && !request.isOtherVersion()) {
             Path tagged = isNew ? path : request.path();
             conditions
                     .tag(principal, request.target(), change, tagged)

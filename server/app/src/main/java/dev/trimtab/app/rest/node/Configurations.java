@@ -31,11 +31,17 @@ public final class Configurations {
     private final ReadService reads;
     private final PastService past;
     private final ChangeSets changeSets;
+    private final OtherVersions versions;
 
     public Configurations(RestServices services) {
         this.reads = services.reads();
         this.past = services.past();
         this.changeSets = services.changeSets();
+        this.versions = new OtherVersions(services.models(), services.transactions());
+    }
+
+    public OtherVersions versions() {
+        return versions;
     }
 
     /**

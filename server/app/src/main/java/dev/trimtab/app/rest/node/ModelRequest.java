@@ -9,10 +9,16 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** What a request names, seen with the principal's eyes. */
-public record ModelRequest(TargetId target, VisibleTarget visible, ResourcePath place, NodeUrls urls) {
+/**
+ * What a request names, seen with the principal's eyes.
+ *
+ * @param isOtherVersion whether the URL is of another version than the target has; {@code visible} is then in the URL's version
+ */
+public record ModelRequest(
+        TargetId target, VisibleTarget visible, ResourcePath place, NodeUrls urls, boolean isOtherVersion) {
     /**
      * Resolves the URL and checks that the resource knows the verb.
      *
@@ -20,13 +26,20 @@ public record ModelRequest(TargetId target, VisibleTarget visible, ResourcePath 
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}, {@code UnknownNode} or {@code Malformed}
      */
     public static ModelRequest of(
-            Context ctx, NodeUrls urls, Verb verb, Function<TargetId, VisibleTarget> configuration) {
+            Context ctx,
+            NodeUrls urls,
+            Verb verb,
+            OtherVersions versions,
+            Function<TargetId, VisibleTarget> configuration) {
         TargetId target = urls.target(ctx);
-        VisibleTarget visible = configuration.apply(target);
+        VisibleTarget own = configuration.apply(target);
+        Optional<VisibleTarget> other =
+                urls.isFor(ctx, own.model().id()) ? Optional.empty() : versions.show(own, id -> urls.isFor(ctx, id));
+        VisibleTarget visible = other.orElse(own);
         ResourcePath named = urls.place(ctx, visible.model());
         var place = new ResourcePath(visible.view().snapshot().canonical(named.path()), named.node(), named.kind());
         requireVerb(ctx, place, verb);
-        return new ModelRequest(target, visible, place, urls);
+        return new ModelRequest(target, visible, place, urls, other.isPresent());
     }
 
     /** A name that no target can have is a target that does not exist. */

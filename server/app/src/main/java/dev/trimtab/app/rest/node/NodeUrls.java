@@ -32,8 +32,17 @@ public enum NodeUrls {
             return ResourcePath.of(model, segments.subList(SEGMENTS_BEFORE_PATH, segments.size()));
         }
 
+        @Override
+        boolean isFor(Context ctx, ModelId model) {
+            return isFor(model, Urls.segments(ctx.req().getRequestURI()));
+        }
+
+        private static boolean isFor(ModelId model, List<String> segments) {
+            return model.name().equals(segments.get(0)) && model.pathVersion().equals(segments.get(1));
+        }
+
         private static void requireModel(ModelId model, List<String> segments) {
-            if (!model.name().equals(segments.get(0)) || !model.pathVersion().equals(segments.get(1))) {
+            if (!isFor(model, segments)) {
                 throw new Failure.NotFound("target " + segments.get(2) + " has model " + model
                                 + ": its URLs begin with /" + model.name() + "/" + model.pathVersion())
                         .asException();
@@ -105,6 +114,11 @@ public enum NodeUrls {
             all.addAll(some);
         }
         return Query.of(ctx, all);
+    }
+
+    /** Whether the URL is one of this version of a model. */
+    boolean isFor(Context ctx, ModelId model) {
+        return true;
     }
 
     /** The target that the request names; whether it exists is not looked at. */

@@ -81,8 +81,13 @@ public final class Changes {
 
     /** Whether the request's idempotency key has led to a transaction already. */
     public boolean isKeyUsed(Principal principal, WriteOptions options) {
+        return earlier(principal, options).isPresent();
+    }
+
+    /** The transaction that the request's idempotency key has led to. */
+    public Optional<CommitResult> earlier(Principal principal, WriteOptions options) {
         String key = options.idempotencyKey();
-        return !key.isEmpty() && services.transactions().earlier(principal, key).isPresent();
+        return key.isEmpty() ? Optional.empty() : services.transactions().earlier(principal, key);
     }
 
     /** Refuses more operations than one change may have. */
