@@ -19,8 +19,8 @@ const WORDS: Record<Part['status'], { tone: Tone; text: string }> = {
   unused: { tone: 'neutral', text: 'not used' },
 };
 
-const OF_SLICE = 'upf;connectivity-service;xapp;fabric/id;isolated';
-const OF_SITE = 'connectivity-service;upf;small-cell(enable;control-endpoint);fabric';
+const OF_SLICE = 'upf,connectivity-service,xapp,fabric/id,isolated';
+const OF_SITE = 'connectivity-service,upf,small-cell/enable,small-cell/control-endpoint,fabric';
 
 /** How core, user plane, fabric and radio of a slice of Aether 2.1 are. Nothing for other models, or a target without a backend. */
 @Component({
