@@ -3,6 +3,9 @@
 Usage: adapter.py PORT FOLDER
 """
 
+# gRPC and its generated stubs have no type annotations.
+# mypy: disable-error-code="import-untyped, import-not-found"
+
 import json
 import re
 import sys
@@ -10,8 +13,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-import grpc  # type: ignore[import-untyped]
-from pygnmi.spec.v080 import gnmi_pb2 as gnmi  # type: ignore[import-untyped]
+import grpc
+from pygnmi.spec.v080 import gnmi_pb2 as gnmi
 from pygnmi.spec.v080 import gnmi_pb2_grpc
 
 Messages = dict[str, str]
