@@ -188,3 +188,25 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 40m
         exp_samples: [{labels: '{alertname="TrimtabLoopOutsideGuardRails"}', value: 1}]
+  - name: TrimtabGitError
+    interval: 1m
+    input_series:
+      - series: 'trimtab_git_error{repository="main"}'
+        values: '0x9 1x50'
+    alert_rule_test:
+      - {eval_time: 9m, alertname: TrimtabGitError, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="TrimtabGitError"}', value: 1}]
+  - name: TrimtabLatchHeldBack
+    interval: 1m
+    input_series:
+      - series: 'trimtab_git_latch_alerts{repository="main"}'
+        values: '0x9 1x50'
+    alert_rule_test:
+      - {eval_time: 9m, alertname: TrimtabLatchHeldBack, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="TrimtabLatchHeldBack"}', value: 1}]

@@ -115,3 +115,17 @@ groups:
         annotations:
           summary: 'Loop {{ $labels.loop }} keeps asking for changes that its rules forbid.'
           runbook: docs/runbooks.md#trimtabloopoutsideguardrails
+      - alert: TrimtabGitError
+        expr: trimtab_git_error > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Repository {{ $labels.repository }} is not followed or written in full.'
+          runbook: docs/runbooks.md#trimtabgiterror
+      - alert: TrimtabLatchHeldBack
+        expr: trimtab_git_latch_alerts > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A value of repository {{ $labels.repository }} is not latched until somebody looks at it.'
+          runbook: docs/runbooks.md#trimtablatchheldback

@@ -12,6 +12,7 @@ import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.CredentialVerifier;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.identity.Tokens;
+import dev.trimtab.app.metrics.GitMetrics;
 import dev.trimtab.app.oidc.OpenIdConnect;
 import dev.trimtab.app.plugin.ModelPlugins;
 import dev.trimtab.app.plugin.PluginFolder;
@@ -144,6 +145,17 @@ final class Services implements AutoCloseable {
                         new CredentialFiles(config.credentials())),
                 models,
                 authorizer);
+        var gitOps = GitOps.of(new GitOps.Parts(
+                store,
+                targets,
+                models,
+                authorizer,
+                transactions,
+                reads,
+                workflows,
+                config.credentials(),
+                config.data().resolve("git")));
+        parts.keep(node.instruments().metrics().add(new GitMetrics(gitOps))::run);
         var telemetry = parts.keep(new Telemetry(
                 node.instruments(),
                 new Telemetry.Services(
@@ -174,16 +186,7 @@ final class Services implements AutoCloseable {
                 new PickService(plugins),
                 changeSets,
                 workflows,
-                GitOps.of(new GitOps.Parts(
-                        store,
-                        targets,
-                        models,
-                        authorizer,
-                        transactions,
-                        reads,
-                        workflows,
-                        config.credentials(),
-                        config.data().resolve("git"))),
+                gitOps,
                 southbound,
                 models,
                 authorizer,

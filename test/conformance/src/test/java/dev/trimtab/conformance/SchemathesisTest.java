@@ -32,6 +32,8 @@ class SchemathesisTest {
     /** Operations of the administrative interface that are not tried, with the reason. */
     private static final Map<String, String> LEFT_OUT = Map.of(
             "followEvents", "its answer has no end",
+            "recover", "the server would connect to addresses that are made up",
+            "notifyRepository", "it takes a forge's signature, and no login",
             "logout", "it ends what the other requests need",
             "changeMyPassword", "the same");
 

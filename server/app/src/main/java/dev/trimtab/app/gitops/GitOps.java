@@ -194,11 +194,9 @@ public final class GitOps implements AutoCloseable {
                 .toList();
     }
 
-    /** How many latched leaves of each repository need a person's look. */
-    public Map<String, Long> alerts() {
-        return running.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, one -> one.getValue().controller().alerts()));
+    /** All controllers, for the metrics. */
+    public List<RepositoryController> controllers() {
+        return running.values().stream().map(Running::controller).toList();
     }
 
     /** Fetches, applies and writes now, and returns when that is over. */
