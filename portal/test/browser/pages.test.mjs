@@ -26,6 +26,7 @@ const PAGES = {
   [`history?target=acme&path=${SLICE}`]: undefined,
   'history/2?undo=true': undefined,
   workflows: undefined,
+  loops: undefined,
   people: undefined,
   roles: 'tt-explain-card',
   audit: undefined,

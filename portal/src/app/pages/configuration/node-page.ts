@@ -26,6 +26,7 @@ import { TargetSync } from '../../ui/target-sync';
 import { PastNote, viewOfPage } from '../../ui/view';
 import { SliceParts } from '../slice/slice-parts';
 import { BeginCard } from './begin-card';
+import { DialCards } from './dial-cards';
 import { FlowSide } from './flow-side';
 import { PartCard } from './part-card';
 import { SubListCard } from './sub-list-card';
@@ -35,7 +36,7 @@ import { GitNote } from './git-note';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [BeginCard, Crumbs, FlowSide, GitNote, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SliceParts, SubListCard, TargetSync, UsedBy],
+  imports: [BeginCard, Crumbs, DialCards, FlowSide, GitNote, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SliceParts, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })

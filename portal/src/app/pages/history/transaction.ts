@@ -12,12 +12,13 @@ import { Outcome } from '../../ui/outcome';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
+import { TimelineCard } from './timeline-card';
 import { UndoCard } from './undo-card';
 
 /** One committed change: what it changed, and what each backend says of it, as it happens. */
 @Component({
   selector: 'tt-transaction',
-  imports: [Ago, EditsTable, Icon, Outcome, Pill, ProblemNote, RouterLink, UndoCard],
+  imports: [Ago, EditsTable, Icon, Outcome, Pill, ProblemNote, RouterLink, TimelineCard, UndoCard],
   templateUrl: './transaction.html',
   styles: 'tt-problem, .card { margin-top: 16px; } section { display: grid; gap: 8px; }',
 })

@@ -1,0 +1,85 @@
+import { Component, computed, inject, input, resource, signal } from '@angular/core';
+import { Router, RouterLink } from '@angular/router';
+import { ChangeSets, Edit } from '../../api/change-sets';
+import { writeAccess } from '../../api/rights';
+import { SYSTEM } from '../../api/targets';
+import { Loop, Telemetry } from '../../api/telemetry';
+import { editsOf } from '../../api/transactions';
+import { Basket } from '../../basket/basket';
+import { child, formatPath, parsePath } from '../../model/path';
+import { Ago } from '../../ui/ago';
+import { Attempt } from '../../ui/attempt';
+import { EditsTable } from '../../ui/edits-table';
+import { latest } from '../../ui/latest';
+import { Outcome } from '../../ui/outcome';
+import { Pill } from '../../ui/pill';
+import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
+import { MODE } from './words';
+
+/** One loop: what waits for a reviewer, what holds it back, and what it did. */
+@Component({
+  selector: 'tt-loop',
+  imports: [Ago, EditsTable, Outcome, Pill, ProblemNote, RouterLink],
+  templateUrl: './loop.html',
+  styles:
+    '.card, tt-problem { margin-top: 16px; } section { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; overflow-wrap: anywhere; }',
+})
+export class LoopPage {
+  private readonly api = inject(Telemetry);
+  private readonly changeSets = inject(ChangeSets);
+  private readonly basket = inject(Basket);
+  private readonly router = inject(Router);
+  protected readonly words = MODE;
+  protected readonly modes = Object.keys(MODE) as Loop['mode'][];
+  protected readonly attempt = new Attempt();
+  readonly name = input.required<string>();
+
+  private readonly entry = computed(() => child(parsePath('/system/loops'), 'loop', { name: this.name() }));
+  protected readonly path = computed(() => formatPath(this.entry()));
+  protected readonly write = writeAccess(signal(SYSTEM), this.entry);
+  protected readonly loop = resource({
+    params: () => this.name(),
+    loader: ({ params, abortSignal }) => this.api.loop(params, abortSignal),
+  });
+  private readonly last = latest(this.loop, this.name);
+  /** The same object as long as nothing is new, so that the tables are not drawn again. */
+  protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
+  protected readonly proposals = computed(() =>
+    (this.shown()?.proposals ?? []).map(set => ({
+      ...set,
+      edits: set.changes.map(({ target, path, before, value }): Edit => ({ target, path, before, after: value })),
+    })),
+  );
+  protected readonly changes = computed(() =>
+    (this.shown()?.changes ?? []).map(transaction => ({ transaction, edits: editsOf(transaction.targets) })),
+  );
+
+  constructor() {
+    refresh(() => this.loop.reload());
+  }
+
+  protected setMode(mode: Loop['mode']): Promise<boolean> {
+    return this.attempt.run(async () => {
+      await this.basket.add([{ operation: 'update', target: SYSTEM, path: `${this.path()}/mode`, value: mode }]);
+      await this.router.navigate(['/changes']);
+    });
+  }
+
+  protected commit(id: string): Promise<void> {
+    return this.act(() => this.changeSets.commit(id, ''));
+  }
+
+  protected discard(id: string): Promise<void> {
+    return this.act(() => this.changeSets.delete(id));
+  }
+
+  protected release(): Promise<void> {
+    return this.act(() => this.api.release(this.name()));
+  }
+
+  private async act(action: () => Promise<unknown>): Promise<void> {
+    await this.attempt.run(action);
+    this.loop.reload();
+  }
+}

@@ -1,0 +1,65 @@
+import { Component, inject, resource } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { Telemetry } from '../../api/telemetry';
+import { Empty } from '../../ui/empty';
+import { latest } from '../../ui/latest';
+import { Pill } from '../../ui/pill';
+import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
+import { MODE } from './words';
+
+/** The programs that change settings by themselves. */
+@Component({
+  selector: 'tt-loops',
+  imports: [Empty, Pill, ProblemNote, RouterLink],
+  template: `
+    <h1>Control loops</h1>
+    <p class="soft">Programs that change settings by themselves, inside guard rails.</p>
+    @if (all.error(); as error) {
+      <tt-problem [error]="error" canRetry (retry)="all.reload()" />
+    } @else if (shown(); as loops) {
+      <div class="card tight">
+        @if (loops.length) {
+          <table class="table folds">
+            <thead>
+              <tr>
+                <th>Loop</th>
+                <th>Mode</th>
+                <th>Targets</th>
+                <th>Proposals</th>
+              </tr>
+            </thead>
+            <tbody>
+              @for (loop of loops; track loop.name) {
+                <tr>
+                  <td>
+                    <a [routerLink]="['/loops', loop.name]">{{ loop.name }}</a>
+                    <div class="soft">{{ loop.description }}</div>
+                  </td>
+                  <td data-label="Mode">
+                    <tt-pill [tone]="words[loop.mode].tone">{{ words[loop.mode].text }}</tt-pill>
+                  </td>
+                  <td data-label="Targets">{{ loop.target.join(', ') }}</td>
+                  <td data-label="Proposals">{{ loop.waiting }}</td>
+                </tr>
+              }
+            </tbody>
+          </table>
+        } @else {
+          <tt-empty title="No loops yet">A loop is a service account with rules in the server's settings, under Guard rails.</tt-empty>
+        }
+      </div>
+    }
+  `,
+  styles: '.card, tt-problem { margin-top: 16px; }',
+})
+export class LoopsPage {
+  private readonly api = inject(Telemetry);
+  protected readonly words = MODE;
+  protected readonly all = resource({ loader: ({ abortSignal }) => this.api.loops(abortSignal) });
+  protected readonly shown = latest(this.all);
+
+  constructor() {
+    refresh(() => this.all.reload());
+  }
+}
