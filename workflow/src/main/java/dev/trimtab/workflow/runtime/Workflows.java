@@ -59,6 +59,7 @@ public final class Workflows implements AutoCloseable {
     private final WorkflowServices parts;
     private final Authorizer authorizer;
     private final Rights rights;
+    private volatile Predicate<Principal> isLoop = _ -> false;
     private final Definitions definitions;
     private final Instances instances;
     private final Runner runner;
@@ -241,8 +242,17 @@ public final class Workflows implements AutoCloseable {
         return workflow;
     }
 
+    /** Says who is a control loop. Those start and steer no workflow. */
+    public void refuseLoops(Predicate<Principal> loops) {
+        isLoop = loops;
+    }
+
     private void requireSteering(Principal principal, Workflow workflow) {
         String refused = principal.subject() + " may not start or steer instances of workflow " + workflow.name();
+        if (isLoop.test(principal)) {
+            throw new Failure.Denied(refused + ": a workflow would act outside the guard rails of the loop")
+                    .asException();
+        }
         if (!may(principal, Action.WRITE, workflow)) {
             throw new Failure.Denied(refused).asException();
         }

@@ -48,6 +48,7 @@ public final class Telemetry implements AutoCloseable {
         TransactionService transactions = services.transactions();
         loops = new Loops(services.store(), targets, services.authorizer(), services.changeSets(), services.clock());
         loops.guard(transactions);
+        services.workflows().refuseLoops(loops::isLoop);
         dials = new Dials(targets, services.logins(), services.clock());
         transactions.addCheck(dials.check(services.models()));
         Metrics metrics = instruments.metrics();

@@ -69,6 +69,10 @@ public final class Loops {
         });
     }
 
+    public boolean isLoop(Principal principal) {
+        return section.in(targets).containsKey(principal.subject());
+    }
+
     /** In the order of their names, whoever may see them. */
     public Collection<Loop> all() {
         return Collections.unmodifiableCollection(section.in(targets).values());
@@ -107,7 +111,7 @@ public final class Loops {
 
     /** Ends all holds of a loop. It is for those who may change its entry in {@code system}, and never for a loop. */
     public void release(Principal principal, Loop loop) {
-        if (section.in(targets).containsKey(principal.subject())
+        if (isLoop(principal)
                 || !authorizer
                         .decide(principal, Action.WRITE, TargetId.SYSTEM)
                         .allows(loop.path().child("hold"))) {

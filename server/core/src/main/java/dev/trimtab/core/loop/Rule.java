@@ -38,7 +38,9 @@ record Rule(
     /** Refuses a value that is not allowed, or too far from the one before. */
     void check(Loop loop, LeafChange change) {
         String after = change.after();
-        if (!values.isEmpty() && (after == null || !values.contains(after))) {
+        if (!values.isEmpty()
+                && (after == null
+                        || values.stream().noneMatch(value -> LeafPattern.isSpelling(change.schema(), value, after)))) {
             throw loop.refusal("value", name, change.path() + " may only be " + String.join(", ", values));
         }
         if (!needsNumbers()) {

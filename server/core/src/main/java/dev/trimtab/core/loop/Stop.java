@@ -3,12 +3,15 @@ package dev.trimtab.core.loop;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,26 +63,30 @@ record Stop(
     /** Refuses the change of a leaf while the condition is true. The value is not told: the loop may lack the right to read it. */
     void check(Loop loop, TargetId changed, Path leaf, Targets targets) {
         LeafPattern relevant = target == null ? leaves.beside(leaf) : leaves;
-        List<LeafPattern.Found> values = targets.find(target == null ? changed : target)
-                .filter(view -> !needsNumbers()
-                        || leaves.in(view.model()).filter(LeafPattern::isNumber).isPresent())
-                .map(view -> relevant.values(new VisibleTarget(view, Visibility.ALL)))
+        Optional<TargetView> view = targets.find(target == null ? changed : target);
+        List<Boolean> verdicts = view.flatMap(one -> leaves.in(one.model()))
+                .filter(schema -> needsNumbers()
+                        ? LeafPattern.isNumber(schema)
+                        : schema.type().takes(operand))
+                .map(schema -> relevant.values(new VisibleTarget(view.orElseThrow(), Visibility.ALL)).stream()
+                        .map(found -> holds(schema, found.text()))
+                        .toList())
                 .orElse(List.of());
-        if (values.isEmpty() && stopsIfMissing) {
+        if (verdicts.isEmpty() && stopsIfMissing) {
             throw loop.refusal("stopped", name, "it is stopped while " + relevant + " has no value");
         }
-        if (values.stream().anyMatch(found -> holds(found.text()))) {
+        if (verdicts.contains(true)) {
             throw loop.refusal(
                     "stopped", name, "it is stopped while " + relevant + " " + comparison.words + " " + operand);
         }
     }
 
-    private boolean holds(String value) {
+    private boolean holds(SchemaNode leaf, String value) {
         return switch (comparison) {
             case ABOVE -> new BigDecimal(value).compareTo(new BigDecimal(operand)) > 0;
             case BELOW -> new BigDecimal(value).compareTo(new BigDecimal(operand)) < 0;
-            case EQUALS -> value.equals(operand);
-            case DIFFERS -> !value.equals(operand);
+            case EQUALS -> LeafPattern.isSpelling(leaf, operand, value);
+            case DIFFERS -> !LeafPattern.isSpelling(leaf, operand, value);
         };
     }
 }

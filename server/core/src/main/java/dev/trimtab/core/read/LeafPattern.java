@@ -3,6 +3,7 @@ package dev.trimtab.core.read;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
@@ -75,6 +76,13 @@ public record LeafPattern(Path path) {
                                 match.instance().path(),
                                 leaf.type().canonical(match.node().body()))))
                 .toList();
+    }
+
+    /** Whether a text is a way to write a canonical value of a leaf, as {@code +07} is for 7. */
+    public static boolean isSpelling(SchemaNode leaf, String text, String canonical) {
+        LeafType type = leaf.type();
+        return type.takes(text)
+                && type.canonical(type.normalize(type.parse(text))).equals(canonical);
     }
 
     /** Whether a leaf's type is an integer or decimal. */
