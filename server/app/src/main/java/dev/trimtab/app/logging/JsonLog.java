@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,6 +26,8 @@ public final class JsonLog extends EcsEncoder {
     /** The words of backends, and the identities of subscribers. */
     private static final Set<String> WITH_VALUES = Set.of("reason", "result", "object", "imsi");
 
+    private static final Pattern OF_THE_PLATFORM =
+            Pattern.compile("java\\.(.*Error|nio\\..*|net\\.(Bind|Connect|Socket).*|io\\.IOException)");
     private static final int CAUSES_MAX = 10;
 
     private final Timelines timelines;
@@ -83,12 +86,18 @@ public final class JsonLog extends EcsEncoder {
         return fields;
     }
 
+    /** The messages of the JVM, of files and of sockets quote no configuration. */
+    private static String headline(IThrowableProxy thrown) {
+        String type = thrown.getClassName();
+        return OF_THE_PLATFORM.matcher(type).matches() ? type + ": " + thrown.getMessage() : type;
+    }
+
     private static String withoutMessages(IThrowableProxy thrown) {
         return Stream.iterate(thrown, Objects::nonNull, IThrowableProxy::getCause)
                 .limit(CAUSES_MAX)
                 .map(cause -> Stream.of(cause.getStackTraceElementProxyArray())
                         .map(frame -> "\n\t" + frame)
-                        .collect(Collectors.joining("", cause.getClassName(), "")))
+                        .collect(Collectors.joining("", headline(cause), "")))
                 .collect(Collectors.joining("\nCaused by: "));
     }
 }
