@@ -48,6 +48,12 @@ service:
   gnmiPort: 9339
   annotations: {}
 
+metrics:
+  # Serves metrics at port 9464 of each pod, without TLS and token.
+  enabled: false
+  # Peers that the network policy lets in. Empty: the pods of this namespace.
+  scrapers: []
+
 oidc:
   # Empty: only the server's own users sign in.
   issuer: ""

@@ -46,6 +46,10 @@ backup-interval-minutes: {{ int .intervalMinutes | quote }}
 backup-keep: {{ int .keep | quote }}
 {{- end }}
 {{- end }}
+{{- if .Values.metrics.enabled }}
+metrics-address: 0.0.0.0
+metrics-port: "9464"
+{{- end }}
 {{- with .Values.oidc }}
 {{- if .issuer }}
 oidc-issuer: {{ replace "$" "$$" .issuer | quote }}

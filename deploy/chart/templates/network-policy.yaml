@@ -17,6 +17,10 @@ spec:
       {{- with .Values.networkPolicy.clients }}
       from: {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- if .Values.metrics.enabled }}
+    - ports: [{port: 9464}]
+      from: {{- .Values.metrics.scrapers | default (dict "podSelector" dict | list) | toYaml | nindent 8 }}
+    {{- end }}
   {{- with .Values.networkPolicy.egress }}
   egress:
     - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]

@@ -78,6 +78,9 @@ spec:
             - {name: cluster-0, containerPort: 9340}
             - {name: cluster-1, containerPort: 9341}
             - {name: cluster-2, containerPort: 9342}
+            {{- if .Values.metrics.enabled }}
+            - {name: metrics, containerPort: 9464}
+            {{- end }}
           startupProbe:
             httpGet: {path: /api/v1/live, port: rest, scheme: HTTPS}
             periodSeconds: 2
