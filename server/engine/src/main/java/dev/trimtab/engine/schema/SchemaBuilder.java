@@ -9,6 +9,7 @@ import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.yang.Effective;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -77,6 +78,10 @@ final class SchemaBuilder {
     private void addChildren(SchemaNode parent, DataNodeContainer container) {
         List<Found> found = new ArrayList<>();
         collect(container, List.of(), found);
+        if (parent.kind() != SchemaNode.Kind.ROOT) {
+            // yangtools applies the augmentations of several modules in another order at each load.
+            found.sort(Comparator.comparing(child -> module(child).equals(parent.module()) ? "" : module(child)));
+        }
         Map<String, List<String>> owners = found.stream()
                 .collect(groupingBy(child -> child.node.getQName().getLocalName(), mapping(this::module, toList())));
         List<SchemaNode> children = new ArrayList<>(found.size());
