@@ -27,6 +27,21 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 40m
         exp_samples: [{labels: '{alertname="TrimtabNoLeader"}', value: 1}]
+  - name: TrimtabMemberNotReady
+    interval: 1m
+    input_series:
+      - series: 'trimtab_cluster_members{job="trimtab",instance="a"}'
+        values: '2x60'
+      - series: 'trimtab_cluster_ready{job="trimtab",instance="a"}'
+        values: '1x60'
+      - series: 'trimtab_cluster_ready{job="trimtab",instance="b"}'
+        values: '1x9 0x50'
+    alert_rule_test:
+      - {eval_time: 9m, alertname: TrimtabMemberNotReady, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="TrimtabMemberNotReady"}', value: 1}]
   - name: TrimtabChangesFailing
     interval: 1m
     input_series:

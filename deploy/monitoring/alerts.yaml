@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: 'No node runs the services, so nothing can be read or changed.'
           runbook: docs/runbooks.md#trimtabnoleader
+      - alert: TrimtabMemberNotReady
+        expr: sum by (job) (trimtab_cluster_ready) < max by (job) (trimtab_cluster_members)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Only {{ $value }} members of the cluster are ready.'
+          runbook: docs/runbooks.md#trimtabmembernotready
       - alert: TrimtabChangesFailing
         expr: |
           sum by (instance) (rate(trimtab_changes_total{outcome="failed"}[5m]))

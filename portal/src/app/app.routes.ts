@@ -41,6 +41,7 @@ export const routes: Routes = [
       { path: 'password', title: 'Password', loadComponent: () => import('./pages/password/password').then(m => m.PasswordPage) },
       { path: 'git', title: 'Git', loadComponent: () => import('./pages/git/git').then(m => m.GitPage) },
       { path: 'plugins', title: 'Plugin hosts', loadComponent: () => import('./pages/plugins/plugins').then(m => m.PluginsPage) },
+      { path: 'nodes', title: 'Nodes', loadComponent: () => import('./pages/nodes/nodes').then(m => m.NodesPage) },
       { path: 'server', title: 'Server', loadComponent: () => import('./pages/server/server').then(m => m.ServerPage) },
       { path: '**', title: 'Not found', loadComponent: () => import('./pages/not-found/not-found').then(m => m.NotFound) },
     ],

@@ -35,6 +35,7 @@ const PAGES = {
   models: undefined,
   'new-model': undefined,
   plugins: undefined,
+  nodes: 'tt-empty',
   server: undefined,
   nowhere: 'h1',
 };

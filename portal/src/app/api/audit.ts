@@ -10,7 +10,7 @@ export type AuditEvent = components['schemas']['AuditEvent'];
 export class Audit {
   private readonly http = inject(Http);
 
-  list(query: Query, signal?: AbortSignal): Promise<{ events: AuditEvent[]; next?: number }> {
+  list(query: Query, signal?: AbortSignal): Promise<{ events: AuditEvent[]; next?: number; unreachable?: string[] }> {
     return this.http.get(url('/api/v1/audit'), query as QueryOf<'/api/v1/audit', 'get'>, signal);
   }
 }

@@ -66,6 +66,7 @@ export class Menu {
           { name: 'Models', link: '/models' },
           { name: 'Git', link: '/git' },
           { name: 'Plugin hosts', link: '/plugins' },
+          { name: 'Nodes', link: '/nodes' },
           { name: 'Backup and settings', link: '/server' },
         ],
       },

@@ -18,10 +18,17 @@ final class DemoCommand implements Callable<Integer> {
     @Option(names = "--check", description = "asserts every stage and ends")
     private boolean check;
 
+    @Option(
+            names = "--nodes",
+            paramLabel = "COUNT",
+            description = "3 or 5: shows a cluster whose leader is killed, at free ports")
+    private int nodes = 1;
+
     @Override
     public Integer call() throws Exception {
         // The demo starts its server as a user does, through the start script.
         var arguments = new ArrayList<>(List.of("--launcher", System.getProperty("trimtab.launcher", "trimtab")));
+        arguments.addAll(List.of("--nodes", Integer.toString(nodes)));
         if (check) {
             arguments.add("--check");
         }

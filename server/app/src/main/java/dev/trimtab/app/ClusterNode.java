@@ -7,6 +7,7 @@ import dev.trimtab.app.cluster.NodeCommands;
 import dev.trimtab.app.cluster.Routing;
 import dev.trimtab.app.cluster.status.Role;
 import dev.trimtab.app.gnmi.GnmiFront;
+import dev.trimtab.app.metrics.ClusterMetrics;
 import dev.trimtab.app.raft.RaftMember;
 import dev.trimtab.app.raft.RaftSettings;
 import dev.trimtab.app.rest.RestFront;
@@ -56,7 +57,8 @@ final class ClusterNode {
                 config.limits().commitTimeout(),
                 () -> local.member().map(RaftMember::lastTransaction).orElse(0L));
         var roles = new Roles(config, node, routing, this::lead);
-        NodeClient client = parts.keep(new NodeClient(tls));
+        NodeClient client =
+                parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
         this.view = new ClusterView(node, roles, routing, client);
         var commands = new NodeCommands(
                 node, roles, routing, view, client, config.data().resolve("audit"));
@@ -67,6 +69,7 @@ final class ClusterNode {
             parts.keep(roles);
         }
         roles.checkSettings();
+        parts.keep(instruments.metrics().add(new ClusterMetrics(view::self))::run);
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-route", ROLE_POLL, roles::route)));
         parts.keep(supervisor.start(new RoleController(roles)));
         parts.keep(commands::handOver);

@@ -6,6 +6,7 @@ import dev.trimtab.app.identity.FirstAccounts;
 import dev.trimtab.app.raft.RaftConfigStore;
 import dev.trimtab.app.raft.RaftSettings;
 import dev.trimtab.app.rest.RestServer;
+import dev.trimtab.app.start.ClusterSettings;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
@@ -35,11 +36,12 @@ public final class Server implements AutoCloseable {
 
     private Server() {}
 
-    private void open(ServerConfig config, Consumer<String> say) throws IOException {
+    private void open(ServerConfig config, int clusterVersion, Consumer<String> say) throws IOException {
         Path data = dataFolder(config.data());
         Instruments instruments = openInstruments(config.telemetry(), data);
         if (config.cluster().isPresent()) {
-            var node = new ClusterNode(config, config.cluster().get(), parts, instruments, say);
+            var node = new ClusterNode(
+                    config, config.cluster().get().withVersionKnown(clusterVersion), parts, instruments, say);
             failure = node.failure();
             gnmiPort = node.gnmiPort();
             restPort = node.restPort();
@@ -96,9 +98,14 @@ public final class Server implements AutoCloseable {
      * @throws StartException in one sentence, when it cannot start; nothing is left running
      */
     public static Server start(ServerConfig config, Consumer<String> say) {
+        return start(config, ClusterSettings.VERSION, say);
+    }
+
+    /** The same as a release with another cluster version would; for tests of upgrades. */
+    static Server start(ServerConfig config, int clusterVersion, Consumer<String> say) {
         var server = new Server();
         try {
-            server.open(config, say);
+            server.open(config, clusterVersion, say);
             return server;
         } catch (StartException e) {
             server.close();

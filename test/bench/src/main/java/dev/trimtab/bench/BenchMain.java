@@ -91,6 +91,9 @@ public final class BenchMain {
         if (isAsked(names, "slice.")) {
             new SliceBench(folder).run(show);
         }
+        if (isAsked(names, "cluster.")) {
+            new ClusterBench(folder).run(show);
+        }
         if (isAsked(names, "capacity.")) {
             new CapacityBench(folder).run(show);
         }

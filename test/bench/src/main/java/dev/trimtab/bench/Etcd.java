@@ -11,54 +11,93 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** One real etcd with its defaults, so with an fsync before each answer, asked through the same gRPC client as the server. */
+/** A real etcd with its defaults, so with an fsync before each answer, asked through the same gRPC client as the server. */
 final class Etcd implements AutoCloseable {
     private static final MethodDescriptor<byte[], byte[]> PUT = Echo.method("etcdserverpb.KV/Put");
+    private static final MethodDescriptor<byte[], byte[]> STATUS = Echo.method("etcdserverpb.Maintenance/Status");
     private static final int START_SECONDS = 60;
 
-    private final Process process;
+    private final List<Process> processes;
     private final ManagedChannel channel;
 
-    private Etcd(Process process, int port) {
-        this.process = process;
-        this.channel = Client.channel(port);
+    private Etcd(List<Process> processes, ManagedChannel channel) {
+        this.processes = processes;
+        this.channel = channel;
     }
 
-    /** Returns when it takes a put; empty where {@code etcd} is not on the path. */
+    /** One member. */
     static Optional<Etcd> start(Path folder) {
-        int port = freePort();
-        String clients = "http://127.0.0.1:" + port;
-        String peers = "http://127.0.0.1:" + freePort();
-        Etcd etcd;
+        return start(folder, 1);
+    }
+
+    /** Returns when the leader takes a put; empty where {@code etcd} is not on the path. */
+    static Optional<Etcd> start(Path folder, int members) {
+        List<Integer> ports = Stream.generate(Etcd::freePort).limit(members).toList();
+        List<String> peers = Stream.generate(() -> "http://127.0.0.1:" + freePort())
+                .limit(members)
+                .toList();
+        String all = IntStream.range(0, members)
+                .mapToObj(i -> "m" + i + "=" + peers.get(i))
+                .collect(Collectors.joining(","));
+        List<Process> processes = new ArrayList<>();
         try {
-            etcd = new Etcd(
-                    new ProcessBuilder(
-                                    "etcd",
-                                    "--data-dir=" + folder,
-                                    "--listen-client-urls=" + clients,
-                                    "--advertise-client-urls=" + clients,
-                                    "--listen-peer-urls=" + peers,
-                                    "--initial-advertise-peer-urls=" + peers,
-                                    "--initial-cluster=default=" + peers)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start(),
-                    port);
+            for (int i = 0; i < members; i++) {
+                String clients = "http://127.0.0.1:" + ports.get(i);
+                processes.add(new ProcessBuilder(
+                                "etcd",
+                                "--name=m" + i,
+                                "--data-dir=" + folder.resolve("m" + i),
+                                "--listen-client-urls=" + clients,
+                                "--advertise-client-urls=" + clients,
+                                "--listen-peer-urls=" + peers.get(i),
+                                "--initial-advertise-peer-urls=" + peers.get(i),
+                                "--initial-cluster=" + all)
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start());
+            }
+            return Optional.of(new Etcd(processes, leader(ports)));
         } catch (IOException _) {
             return Optional.empty();
+        } catch (RuntimeException e) {
+            processes.forEach(Process::destroyForcibly);
+            throw e;
         }
-        try {
-            etcd.put(
+    }
+
+    private static ManagedChannel leader(List<Integer> ports) {
+        for (int port : ports) {
+            ManagedChannel channel = Client.channel(port);
+            put(
+                    channel,
                     "ready",
                     "",
                     CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(START_SECONDS, TimeUnit.SECONDS));
-            return Optional.of(etcd);
-        } catch (RuntimeException e) {
-            etcd.close();
-            throw e;
+            if (isLeader(ClientCalls.blockingUnaryCall(channel, STATUS, CallOptions.DEFAULT, new byte[0]))) {
+                return channel;
+            }
+            channel.shutdownNow();
+        }
+        throw new IllegalStateException("no member of etcd leads");
+    }
+
+    /** A StatusResponse has the leader in field 4, and in field 1 a header with the member in field 2. */
+    private static boolean isLeader(byte[] status) {
+        try {
+            UnknownFieldSet fields = UnknownFieldSet.parseFrom(status);
+            UnknownFieldSet header = UnknownFieldSet.parseFrom(
+                    fields.getField(1).getLengthDelimitedList().getFirst());
+            return header.getField(2).getVarintList().equals(fields.getField(4).getVarintList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -71,11 +110,11 @@ final class Etcd implements AutoCloseable {
     }
 
     void put(String key, String value) {
-        put(key, value, CallOptions.DEFAULT);
+        put(channel, key, value, CallOptions.DEFAULT);
     }
 
     /** A PutRequest has the key in field 1 and the value in field 2. */
-    private void put(String key, String value, CallOptions options) {
+    private static void put(ManagedChannel channel, String key, String value, CallOptions options) {
         byte[] request = UnknownFieldSet.newBuilder()
                 .addField(1, text(key))
                 .addField(2, text(value))
@@ -93,6 +132,6 @@ final class Etcd implements AutoCloseable {
     @Override
     public void close() {
         channel.shutdownNow();
-        process.destroyForcibly().onExit().join();
+        processes.forEach(process -> process.destroyForcibly().onExit().join());
     }
 }

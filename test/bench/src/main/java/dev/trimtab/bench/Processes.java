@@ -57,7 +57,7 @@ final class Processes {
         }
     }
 
-    private static List<String> serverCommand(String... options) {
+    static List<String> serverCommand(String... options) {
         List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx4g", "-XX:MaxGCPauseMillis=20"));
         command.addAll(QUIET);
         command.addAll(opens());

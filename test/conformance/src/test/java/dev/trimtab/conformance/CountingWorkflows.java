@@ -20,15 +20,16 @@ import java.util.concurrent.Executors;
  * change. They go on until they are told to stop, so that every kill meets them. A change that is made twice fails: it creates a mark.
  */
 final class CountingWorkflows implements AutoCloseable {
-    private static final int INSTANCES = 10;
     private static final String STOP = "/traffic-class[traffic-class-id=stop]";
     private static final String WORKFLOW = "/system/workflows/workflow[name=count][version=1.0.0]";
 
+    private final int instances;
     private final HttpServer other;
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
 
     /** Starts them on a server that has the target {@code acme}. */
-    CountingWorkflows(Clients clients) throws IOException {
+    CountingWorkflows(Clients clients, int instances) throws IOException {
+        this.instances = instances;
         other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         other.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         other.createContext("/", exchange -> {
@@ -42,7 +43,7 @@ final class CountingWorkflows implements AutoCloseable {
         var entry = JsonNodeFactory.instance.objectNode().put("definition", definition(port));
         entry.putArray("group").add("administrator");
         clients.set("system", WORKFLOW, entry.toString());
-        for (int i = 0; i < INSTANCES; i++) {
+        for (int i = 0; i < instances; i++) {
             String input = "{\"path\": \"/traffic-class[traffic-class-id=count-" + i + "]/description\"}";
             Clients.Answer started = clients.rest("POST", "/api/v1/workflows/count/instances", input, "");
             assertThat(started.status()).as("%s", started.body()).isEqualTo(201);
@@ -78,7 +79,7 @@ final class CountingWorkflows implements AutoCloseable {
         clients.set("acme", STOP, "{\"qci\": 1}");
         await("the workflows are complete")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> total(clients, "completed") == INSTANCES || total(clients, "failed") > 0);
+                .until(() -> total(clients, "completed") == instances || total(clients, "failed") > 0);
         assertThat(list(clients, "failed").path("instances")).isEmpty();
         for (JsonNode instance : list(clients, "completed").path("instances")) {
             String id = instance.path("id").asText();

@@ -65,7 +65,7 @@ class KilledServerTest {
             try (ServerProcess server = start();
                     var clients = new Clients(server)) {
                 prepare(clients, adapter.port(), core.coreEndpoint());
-                workflows = new CountingWorkflows(clients);
+                workflows = new CountingWorkflows(clients, 10);
             }
             for (int kill = 0; kill < KILLS; kill++) {
                 ServerProcess server = start();

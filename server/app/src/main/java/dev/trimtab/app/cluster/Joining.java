@@ -85,7 +85,7 @@ final class Joining {
     }
 
     synchronized NodeCommand.Done join(NodeAddress through) throws IOException {
-        String cluster = client.describe(through).cluster();
+        String cluster = client.describePatiently(through).cluster();
         if (cluster.isEmpty()) {
             throw new ClusterException("node " + through + " is in no cluster: create one with 'trimtab cluster init'");
         }

@@ -61,7 +61,9 @@ final class LeaderCommands {
             throw new ClusterException("the cluster has version " + member.version() + ", and node " + asking.address()
                     + " knows only version " + asking.version() + ": upgrade that node");
         }
-        if (!client.describe(NodeAddress.parse(asking.address())).process().equals(asking.process())) {
+        if (!client.describePatiently(NodeAddress.parse(asking.address()))
+                .process()
+                .equals(asking.process())) {
             throw new ClusterException(
                     "another node answers at " + asking.address() + ": correct the setting cluster-address");
         }

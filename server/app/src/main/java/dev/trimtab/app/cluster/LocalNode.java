@@ -123,6 +123,16 @@ public final class LocalNode implements AutoCloseable {
     }
 
     /** The services must be closed. */
+    synchronized void restart() {
+        stopMember();
+        try {
+            start(Objects.requireNonNull(membership));
+        } catch (IOException | RuntimeException e) {
+            failure.complete(e);
+        }
+    }
+
+    /** The services must be closed. */
     synchronized void markRemoved() {
         stopMember();
         isRemoved = true;

@@ -8,6 +8,9 @@ import dev.trimtab.app.raft.RaftMember;
 import dev.trimtab.app.start.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +19,10 @@ import org.slf4j.LoggerFactory;
 final class Maintenance {
     private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
 
+    private static final int RESTARTS_MAX = 3;
+    private static final Duration RESTART_WINDOW = Duration.ofMinutes(1);
+
+    private final List<Long> restarts = new ArrayList<>();
     private final LocalNode node;
     private final NodeServices services;
     private final ClusterView view;
@@ -41,17 +48,19 @@ final class Maintenance {
     /** Takes a snapshot when the log has grown long. Not while it catches up: its checkpoints may be newer than its state then. */
     void compact() {
         node.member()
-                .filter(member -> member.hasLogOf(node.settings().snapshotBytes()) && member.isUpToDate())
+                .filter(member -> member.isSnapshotDue(node.settings().snapshotBytes()) && member.isUpToDate())
                 .ifPresent(member -> member.compact().join());
     }
 
     /** Joins, or finds out that it was removed. */
     void checkMembership() {
         try {
-            if (!node.isVoting()) {
-                join();
-            } else {
+            if (node.isVoting()) {
                 node.member().filter(member -> member.leader().isEmpty()).ifPresent(this::checkRemoved);
+            } else if (node.member().filter(member -> !member.isRunning()).isPresent()) {
+                restart();
+            } else {
+                join();
             }
         } catch (IOException | ClusterException e) {
             if (node.noteProblem("it cannot join: " + e.getMessage())) {
@@ -82,7 +91,20 @@ final class Maintenance {
             log.atWarn().addKeyValue("member", member.name()).log("this node was removed from its cluster");
             services.whileClosed(node::markRemoved);
         } else if (!member.isRunning() && node.member().filter(member::equals).isPresent()) {
-            node.failure().complete(new IllegalStateException("Raft has stopped on this node"));
+            restart();
+        }
+    }
+
+    /** Ratis also closes itself in races that a restart heals, such as an election while a snapshot replaces its configuration. */
+    private void restart() {
+        long now = System.nanoTime();
+        restarts.removeIf(time -> now - time > RESTART_WINDOW.toNanos());
+        restarts.add(now);
+        if (restarts.size() > RESTARTS_MAX) {
+            node.failure().complete(new IllegalStateException("Raft keeps stopping on this node"));
+        } else if (!node.failure().isDone()) {
+            log.atWarn().log("Raft has stopped on this node, and is started again");
+            services.whileClosed(node::restart);
         }
     }
 

@@ -44,14 +44,23 @@ public final class NodeClient implements AutoCloseable {
     /** On a command that a member has passed on. It is not passed on again. */
     static final String RELAYED = "Trimtab-Relayed";
 
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
+
     private final HttpClient http;
+    private final Duration quick;
 
     public NodeClient(ClusterTls tls) {
+        this(tls, QUICK);
+    }
+
+    /** The same with another timeout for asking a node how it is. */
+    public NodeClient(ClusterTls tls, Duration quick) {
+        this.quick = quick;
         this.http = HttpClient.newBuilder()
                 .sslContext(tls.context())
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(QUICK)
+                .connectTimeout(CONNECT_TIMEOUT)
                 .build();
     }
 
@@ -65,7 +74,12 @@ public final class NodeClient implements AutoCloseable {
     }
 
     NodeStatus describe(NodeAddress node) {
-        return send(node, new NodeCommand.Describe(), NodeStatus.class, QUICK);
+        return send(node, new NodeCommand.Describe(), NodeStatus.class, quick);
+    }
+
+    /** The same for a node that is meant to be there. It may have just started, and be slow. */
+    NodeStatus describePatiently(NodeAddress node) {
+        return send(node, new NodeCommand.Describe(), NodeStatus.class, CONNECT_TIMEOUT.multipliedBy(2));
     }
 
     /** The same for a node that may be away. */

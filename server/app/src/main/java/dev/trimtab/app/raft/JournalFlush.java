@@ -1,13 +1,6 @@
 package dev.trimtab.app.raft;
 
 import io.atomix.protocols.raft.impl.RaftContext;
-import io.atomix.protocols.raft.protocol.AppendRequest;
-import io.atomix.protocols.raft.protocol.AppendResponse;
-import io.atomix.protocols.raft.protocol.RaftServerProtocol;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,15 +8,9 @@ import org.jspecify.annotations.Nullable;
  * Makes the log durable before anybody is told so.
  *
  * <p>Atomix 3.1.12 never does: {@code withFlushOnCommit(true)} is kept by {@code RaftLog.Builder} and not handed to the
- * journal below, so that no committed entry is ever forced to the disk. Here are the two places where it must be:
- *
- * <ul>
- *   <li>{@link #upTo}: the state machine calls it before it applies an entry, and the answer to the proposer goes out after it
- *       was applied. It forces what is committed at that moment in one call, so a replayed log costs one fsync and not one an
- *       entry. This runs on the state machine's thread: a slow disk does not hold up heartbeats.
- *   <li>{@link #durableFollower}: a follower forces what it appended before it acknowledges it; a majority then has each
- *       acknowledged entry on its disk, not merely in its page cache.
- * </ul>
+ * journal below, so that no committed entry is ever forced to the disk. So the state machine calls {@link #upTo} before it applies an
+ * entry, and the answer to the proposer goes out after that. It forces what is committed at that moment in one call, so a replayed log
+ * costs one fsync and not one an entry.
  *
  * <p>Only public methods of the library are used. Setting the journal's own flag by reflection was the other way (ADR 0003).
  *
@@ -46,7 +33,7 @@ final class JournalFlush {
         observer = by;
     }
 
-    /** The context is made after the protocol that this class wraps, so it comes in later. */
+    /** The context is made after the state machine, so it comes in later. */
     synchronized void attach(RaftContext context) {
         raft = context;
     }
@@ -73,34 +60,5 @@ final class JournalFlush {
             throw new IllegalStateException("the log is not open");
         }
         return raft;
-    }
-
-    /** The protocol with one change: an append that brought entries is answered after they are on the disk. */
-    RaftServerProtocol durableFollower(RaftServerProtocol protocol) {
-        return (RaftServerProtocol) Proxy.newProxyInstance(
-                RaftServerProtocol.class.getClassLoader(),
-                new Class<?>[] {RaftServerProtocol.class},
-                (_, method, arguments) -> {
-                    try {
-                        if (method.getName().equals("registerAppendHandler")) {
-                            protocol.registerAppendHandler(flushing(arguments[0]));
-                            return null;
-                        }
-                        return method.invoke(protocol, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause() == null ? e : e.getCause();
-                    }
-                });
-    }
-
-    @SuppressWarnings("unchecked") // the one parameter of registerAppendHandler
-    private Function<AppendRequest, CompletableFuture<AppendResponse>> flushing(Object handler) {
-        var append = (Function<AppendRequest, CompletableFuture<AppendResponse>>) handler;
-        return request -> append.apply(request).thenApply(response -> {
-            if (!request.entries().isEmpty() && response.succeeded()) {
-                attached().getLogWriter().flush();
-            }
-            return response;
-        });
     }
 }

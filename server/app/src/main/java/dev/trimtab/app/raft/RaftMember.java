@@ -84,7 +84,9 @@ public final class RaftMember implements AutoCloseable {
         this.state = new ClusterReplica(Replica.open(data, settings), settings.key(), cluster.versionKnown());
         this.machine = new RatisMachine(data, membership, state);
         machine.getStateMachineStorage().repair();
-        new RatisLogFiles(membership, data).cutTornEntry();
+        var files = new RatisLogFiles(membership, data);
+        files.cutTornEntry();
+        files.deleteReplacedBy(machine.getStateMachineStorage().newestIndex());
         this.group = RaftGroupId.valueOf(membership.cluster());
         RaftPeer self = new Peer(membership.name(), membership.address()).toRatis();
         // Only the first member names itself. Any other must not hold an election before it has heard from the cluster.
@@ -94,7 +96,7 @@ public final class RaftMember implements AutoCloseable {
                 .setGroup(RaftGroup.valueOf(group, isFirst ? List.of(self) : List.of()))
                 .setOption(Files.exists(membership.folder(data)) ? StartupOption.RECOVER : StartupOption.FORMAT)
                 .setStateMachine(machine)
-                .setProperties(RatisOptions.properties(cluster, settings, data))
+                .setProperties(RatisOptions.properties(cluster, data))
                 .setParameters(RatisOptions.parameters(tls))
                 .build();
         try {
@@ -146,7 +148,7 @@ public final class RaftMember implements AutoCloseable {
         return info.isLeader() && info.isAlive() && info.getCurrentTerm() == term;
     }
 
-    /** False after Ratis has closed itself, as it does for a member that was removed. */
+    /** False after Ratis has closed itself, as it does for a member that was removed, and after some faults. */
     public boolean isRunning() {
         return info.isAlive();
     }
@@ -218,9 +220,9 @@ public final class RaftMember implements AutoCloseable {
                 .build());
     }
 
-    /** Whether the log since the last snapshot is longer than {@code bytes}. */
-    public boolean hasLogOf(long bytes) {
-        return machine.bytesSinceSnapshot() >= bytes;
+    /** Whether it is time for a snapshot, if one is wanted after every {@code logBytes}. */
+    public boolean isSnapshotDue(long logBytes) {
+        return machine.isSnapshotDue(logBytes);
     }
 
     /** Takes a snapshot, and deletes the log before it. */

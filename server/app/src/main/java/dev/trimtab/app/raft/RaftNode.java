@@ -65,7 +65,7 @@ final class RaftNode implements AutoCloseable {
     static RaftNode open(RaftSettings settings, Path folder, StorePrimitiveType type, JournalFlush flush) {
         AtomixCluster cluster = startMessaging(settings);
         try {
-            RaftContext context = openContext(settings, folder, type, flush, cluster);
+            RaftContext context = openContext(settings, folder, type, cluster);
             flush.attach(context);
             var protocol = new RaftClientCommunicator(
                     GROUP, Serializer.using(RaftNamespaces.RAFT_PROTOCOL), cluster.getCommunicationService());
@@ -124,7 +124,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     private static RaftContext openContext(
-            RaftSettings settings, Path folder, StorePrimitiveType type, JournalFlush flush, AtomixCluster cluster) {
+            RaftSettings settings, Path folder, StorePrimitiveType type, AtomixCluster cluster) {
         var bounds = settings.bounds();
         var storage = RaftStorage.builder()
                 .withPrefix(GROUP)
@@ -141,7 +141,7 @@ final class RaftNode implements AutoCloseable {
                 GROUP,
                 MEMBER,
                 cluster.getMembershipService(),
-                flush.durableFollower(protocol),
+                protocol,
                 storage,
                 type.registry(),
                 ThreadModel.SHARED_THREAD_POOL.factory("raft-" + GROUP + "-%d", 2, LOG),

@@ -87,6 +87,38 @@ final class RatisLogFiles {
                 .log("a torn last entry was cut off");
     }
 
+    /**
+     * Deletes the files that the log does not continue. A crash during the installation of a snapshot leaves them, and Ratis takes no gap.
+     *
+     * @param snapshot index of the newest one; it has all their entries
+     */
+    void deleteReplacedBy(long snapshot) throws IOException {
+        long first = Long.MAX_VALUE;
+        for (var file : files.descendingMap().entrySet()) {
+            long next = nextAfter(file.getKey(), file.getValue());
+            if (first == Long.MAX_VALUE ? next <= snapshot : next != first) {
+                break;
+            }
+            first = file.getKey();
+        }
+        if (first == Long.MAX_VALUE || first <= snapshot + 1) {
+            for (Path file : files.headMap(first).values()) {
+                Files.delete(file);
+            }
+            files.headMap(first).clear();
+        }
+    }
+
+    private static long nextAfter(long first, Path file) throws IOException {
+        String name = file.getFileName().toString();
+        if (name.contains("-")) {
+            return Long.parseLong(name.substring(name.indexOf('-') + 1)) + 1;
+        }
+        var next = new AtomicLong(first);
+        read(Files.readAllBytes(file), _ -> next.incrementAndGet());
+        return next.get();
+    }
+
     /** Gives every entry after {@code index}, committed or not. */
     void forEachAfter(long index, Entries entries) throws IOException {
         var next = new AtomicLong(index + 1);

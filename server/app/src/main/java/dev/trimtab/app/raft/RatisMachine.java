@@ -9,13 +9,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -32,7 +34,9 @@ final class RatisMachine extends BaseStateMachine {
     /** What an entry costs in the log and in a replay, beside its content. */
     private static final int ENTRY_OVERHEAD_BYTES = 512;
 
-    private static final Duration INSTALL_WAIT = Duration.ofSeconds(30);
+    private static final Duration FLUSH_WAIT = Duration.ofSeconds(10);
+    private static final Duration CATCH_UP = Duration.ofSeconds(20);
+    private static final int LONGER_WHILE_SENDING = 32;
 
     private final ClusterReplica state;
     private final Snapshots snapshots;
@@ -40,9 +44,10 @@ final class RatisMachine extends BaseStateMachine {
     /** Held by the services that read the replica, or by the installation of a snapshot, which replaces the files under them. */
     private final Semaphore readers = new Semaphore(1);
 
-    private final Semaphore installation = new Semaphore(1);
     private final AtomicLong bytesSinceSnapshot = new AtomicLong();
-    private volatile boolean isInstalling;
+    private final AtomicBoolean isInstalling = new AtomicBoolean();
+
+    private volatile long sentAt = System.nanoTime() - CATCH_UP.toNanos();
 
     RatisMachine(DataFolder data, Membership membership, ClusterReplica state) {
         this.state = state;
@@ -98,18 +103,30 @@ final class RatisMachine extends BaseStateMachine {
         return position.getIndex();
     }
 
-    /** Ratis has received a snapshot, and puts it in place next. */
+    /**
+     * Ratis has received a snapshot, and puts it in place next. It holds its lock meanwhile, so this must not wait for the installation of the one
+     * before: the leader sends the snapshot again.
+     */
     @Override
     public void pause() {
+        if (!isInstalling.compareAndSet(false, true)) {
+            throw new IllegalStateException("the snapshot before it is not installed yet");
+        }
         try {
-            if (!installation.tryAcquire(INSTALL_WAIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException("the snapshot before it is not installed yet");
-            }
-            isInstalling = true;
             snapshots.forceReceived();
-        } catch (IOException | InterruptedException e) {
+            awaitLogWritten();
+        } catch (IOException e) {
             fail(e);
-            throw new IllegalStateException("a snapshot cannot be installed", e);
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Ratis drops what its log has yet to write when it installs a snapshot, and then misses a file. */
+    private void awaitLogWritten() throws IOException {
+        RaftLog log = getServer().join().getDivision(getGroupId()).getRaftLog();
+        long deadline = System.nanoTime() + FLUSH_WAIT.toNanos();
+        while (log.getFlushIndex() < log.getNextIndex() - 1 && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
     }
 
@@ -119,8 +136,7 @@ final class RatisMachine extends BaseStateMachine {
         try {
             setLastAppliedTermIndex(snapshots.load().orElseThrow());
             bytesSinceSnapshot.set(0);
-            isInstalling = false;
-            installation.release();
+            isInstalling.set(false);
         } catch (IOException | RuntimeException e) {
             fail(e);
             throw e;
@@ -131,25 +147,32 @@ final class RatisMachine extends BaseStateMachine {
 
     @Override
     public LifeCycle.State getLifeCycleState() {
-        return isInstalling ? LifeCycle.State.PAUSED : LifeCycle.State.RUNNING;
+        return isInstalling() ? LifeCycle.State.PAUSED : LifeCycle.State.RUNNING;
     }
 
     /** Whether a snapshot waits for the readers to close, or is being installed. */
     boolean isInstalling() {
-        return isInstalling;
+        return isInstalling.get();
     }
 
     /** Lets one set of services read the replica, until {@link #endReading}; false if a snapshot is being installed. */
     boolean beginReading() {
-        return !isInstalling && readers.tryAcquire();
+        return !isInstalling() && readers.tryAcquire();
     }
 
     void endReading() {
         readers.release();
     }
 
-    long bytesSinceSnapshot() {
-        return bytesSinceSnapshot.get();
+    /** Notes that a chunk of the newest snapshot is sent to a member. */
+    void noteSending() {
+        sentAt = System.nanoTime();
+    }
+
+    /** A member that is sent a snapshot needs the log after it. So the next one waits, or a slow member would never catch up. */
+    boolean isSnapshotDue(long logBytes) {
+        boolean isSending = System.nanoTime() - sentAt < CATCH_UP.toNanos();
+        return bytesSinceSnapshot.get() >= (isSending ? LONGER_WHILE_SENDING * logBytes : logBytes);
     }
 
     long snapshotIndex() {

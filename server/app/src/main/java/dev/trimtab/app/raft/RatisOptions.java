@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -24,6 +25,7 @@ final class RatisOptions {
     static final SizeInBytes ENTRY_BYTES_MAX = SizeInBytes.valueOf("1MB");
 
     private static final int SEGMENT_BYTES_MAX = 8 << 20;
+    private static final int BYTES_PER_KEPT_ENTRY = 4 << 10;
 
     /** Held, or its level would be forgotten. The gRPC inside Ratis logs past SLF4J. */
     private static final Logger TRANSPORT = Logger.getLogger("org.apache.ratis.thirdparty");
@@ -34,16 +36,19 @@ final class RatisOptions {
 
     private RatisOptions() {}
 
-    static RaftProperties properties(ClusterSettings cluster, RaftSettings settings, DataFolder data) {
+    static RaftProperties properties(ClusterSettings cluster, DataFolder data) {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(data.cluster().toAbsolutePath().toFile()));
+        RaftConfigKeys.Rpc.setType(properties, new PacedSnapshots());
         GrpcConfigKeys.Server.setHost(properties, cluster.listen());
         GrpcConfigKeys.Server.setPort(properties, cluster.address().port());
         // One connection to each member: under load, heartbeats then cost no stream of their own.
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
         timeouts(properties, cluster.electionTimeout());
-        log(properties, Math.min(SEGMENT_BYTES_MAX, settings.bounds().segmentBytesMax()));
+        log(properties, Math.min(SEGMENT_BYTES_MAX, cluster.snapshotBytes() / 4));
+        // A member that is a little behind gets entries, not a snapshot with the whole history.
+        Log.setPurgePreservationLogNum(properties, cluster.snapshotBytes() / BYTES_PER_KEPT_ENTRY);
         return properties;
     }
 
@@ -53,19 +58,18 @@ final class RatisOptions {
         Rpc.setRequestTimeout(properties, time(election.multipliedBy(4)));
         // A new member answers nothing while it installs a large snapshot.
         RaftServerConfigKeys.setStagingTimeout(properties, time(Duration.ofSeconds(60)));
-        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, time(Duration.ofSeconds(60)));
+        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, time(PacedSnapshots.CHUNK_TIMEOUT));
         // After a pause of a minute Ratis would close itself. Terms and the lease make that needless.
         RaftServerConfigKeys.setCloseThreshold(properties, time(Duration.ofDays(365)));
         // A leader that lost its majority would not stand for election for 10 s.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(election.multipliedBy(2)));
         // A member that returns would wait up to 5 s for the leader's next try.
         Log.Appender.setRetryPolicy(properties, "10ms,10, 200ms,1000000000");
-        Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         // Proposals are never repeated under the same call id.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(2)));
     }
 
-    private static void log(RaftProperties properties, int segmentBytes) {
+    private static void log(RaftProperties properties, long segmentBytes) {
         Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(segmentBytes));
         Log.setSegmentCacheNumMax(properties, 1);
         Log.Appender.setBufferByteLimit(properties, ENTRY_BYTES_MAX);
@@ -73,7 +77,7 @@ final class RatisOptions {
         Log.Appender.setSnapshotChunkSizeMax(properties, ENTRY_BYTES_MAX);
         // An entry for each advance of the commit index would double the fsyncs.
         Log.setLogMetadataEnabled(properties, false);
-        // A member that is away must not fill the others' disks. One that is a little behind finds the open segment.
+        // A member that is away must not fill the others' disks.
         Log.setPurgeUptoSnapshotIndex(properties, true);
         Log.setPurgeGap(properties, 1);
         Snapshot.setCreationGap(properties, 1);

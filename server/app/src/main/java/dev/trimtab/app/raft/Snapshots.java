@@ -67,6 +67,12 @@ final class Snapshots implements StateMachineStorage {
         DurableFiles.delete(received);
     }
 
+    /** Log index of the newest snapshot on the disk; -1 if there is none. */
+    long newestIndex() throws IOException {
+        NavigableMap<TermIndex, Path> all = all();
+        return all.isEmpty() ? -1 : all.lastKey().getIndex();
+    }
+
     /** Reads the newest snapshot into the state; empty if there is none. */
     Optional<TermIndex> load() throws IOException {
         NavigableMap<TermIndex, Path> all = all();

@@ -97,6 +97,13 @@ public final class RestFront implements AutoCloseable {
         http.setRequestHeaderSize(FORWARDED_HEADER_BYTES_MAX);
         http.addCustomizer(new SecureRequestCustomizer(false));
         http.addCustomizer(forwarded);
+        http.addCustomizer((request, _) -> new Request.Wrapper(request) {
+            // As the client's connection is, not as that between the nodes.
+            @Override
+            public boolean isSecure() {
+                return "https".equals(getHttpURI().getScheme());
+            }
+        });
         var connector = new ServerConnector(server, ssl, new HttpConnectionFactory(http));
         connector.setHost(cluster.listen());
         connector.setPort(cluster.address().httpPort());

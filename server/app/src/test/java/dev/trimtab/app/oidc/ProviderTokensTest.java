@@ -40,6 +40,8 @@ class ProviderTokensTest {
         return connect(issuer).verifiers().getLast();
     }
 
+    private final ConfigStore store = ConfigStore.inMemory();
+
     private OpenIdConnect connect(String issuer) {
         var settings = new OidcSettings(
                 URI.create(issuer),
@@ -50,7 +52,7 @@ class ProviderTokensTest {
                 "preferred_username",
                 Optional.empty(),
                 List.of("openid", "groups", "offline_access"));
-        return OpenIdConnect.connect(settings, now::get).on(ConfigStore.inMemory());
+        return OpenIdConnect.connect(settings, now::get).on(store);
     }
 
     @AfterEach
@@ -210,6 +212,29 @@ class ProviderTokensTest {
 
         provider.answerRequestsForTokensWith(400, "{'error': 'invalid_grant'}");
         assertThatThrownBy(() -> sessions.verify(session)).hasMessageContaining("the session has ended");
+    }
+
+    @Test
+    void sessionOutlivesTheServicesThatBeganItAndSoDoesItsEnd() {
+        provider.issue("opaque", provider.idToken(claims -> claims));
+        String text = connect(provider.issuer())
+                .signIns()
+                .finishOnOtherDevice("long", "")
+                .session()
+                .orElseThrow();
+        var session = new Credentials.Bearer(text);
+
+        OpenIdConnect next = connect(provider.issuer());
+        assertThat(next.verifiers().getFirst().verify(session).orElseThrow().principal())
+                .isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+        assertThat(store.records("provider-sessions/"))
+                .singleElement()
+                .satisfies(record -> assertThat(record.key()).doesNotContain(text));
+
+        next.signIns().end(text, URI.create("https://trimtab.example/"));
+        assertThatThrownBy(
+                        () -> connect(provider.issuer()).verifiers().getFirst().verify(session))
+                .hasMessageContaining("the session has ended");
     }
 
     /** Signs in on another device, and tells who has the session whenever it is asked. */

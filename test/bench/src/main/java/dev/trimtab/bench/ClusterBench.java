@@ -1,0 +1,188 @@
+package dev.trimtab.bench;
+
+import dev.trimtab.fixtures.server.LocalCluster;
+import dev.trimtab.fixtures.server.ServerProcess;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Three nodes on this machine: their Sets beside three members of etcd, their heap beside a single node's, and how long writes stop when the leader is killed. */
+final class ClusterBench {
+    private static final String TARGET = "flat";
+    private static final int NODES = 3;
+    private static final int ENTRIES = 100_000;
+    private static final int CLIENTS = 64;
+    private static final int KILLS = 9;
+    /** The same for the single node and the cluster, since the feed of changes is on the heap. */
+    private static final int SETS_BEFORE_HEAP = 20_000;
+
+    private static final Duration ROUND = Duration.ofSeconds(3);
+    private static final double ETCD_MIN = 0.5;
+    private static final double HEAP_MAX = 1.2;
+    private static final Duration FAIL_OVER_MAX = Duration.ofSeconds(3);
+
+    private final Path folder;
+
+    ClusterBench(Path folder) {
+        this.folder = folder;
+    }
+
+    void run(Consumer<Row> show) {
+        long single;
+        try (ServerProcess server = Processes.server(folder.resolve("single"))) {
+            fill(server);
+            single = server.heapBytes();
+        }
+        try (var cluster = new LocalCluster(folder.resolve("cluster"), NODES, _ -> Processes.serverCommand())) {
+            fill(cluster.process(cluster.create().awaitReady()));
+            show.accept(heap(cluster, single));
+            Etcd.start(folder.resolve("etcd-cluster"), NODES).ifPresent(etcd -> compare(cluster, etcd, show));
+            show.accept(failOver(cluster));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void fill(ServerProcess server) {
+        try (var client = new Client(server);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            client.addTarget(TARGET, ENTRIES);
+            Load.Call set = set(client);
+            IntStream.range(0, CLIENTS)
+                    .mapToObj(number -> CompletableFuture.runAsync(
+                            () -> IntStream.range(0, SETS_BEFORE_HEAP / CLIENTS)
+                                    .forEach(call -> set.send(number, call)),
+                            threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    private static Load.Call set(Client client) {
+        var calls = new AtomicLong();
+        return (number, _) ->
+                client.setLeaf(TARGET, number * (ENTRIES / CLIENTS), "changed " + calls.incrementAndGet());
+    }
+
+    private static Row heap(LocalCluster cluster, long single) {
+        cluster.awaitReady();
+        long most = cluster.nodes().stream()
+                .mapToLong(node -> cluster.process(node).heapBytes())
+                .max()
+                .orElseThrow();
+        double ratio = (double) most / single;
+        return new Row(
+                "cluster.heap",
+                "largest node, 100,000 entries",
+                most / 1e6,
+                "MB",
+                null,
+                "a single node",
+                ratio,
+                "at most " + HEAP_MAX,
+                ratio <= HEAP_MAX);
+    }
+
+    /** Both at their leader, in turns; the best round of each counts. */
+    private static void compare(LocalCluster cluster, Etcd etcd, Consumer<Row> show) {
+        int leader = cluster.awaitReady();
+        try (etcd;
+                var atLeader = new Client(cluster.process(leader));
+                var atFollower = new Client(cluster.process(leader % NODES + 1))) {
+            Load.Call put = (number, call) -> etcd.put("/y/" + number, "changed " + call);
+            List<Sample> puts = new ArrayList<>();
+            List<Sample> sets = new ArrayList<>();
+            for (int round = 0; round < 3; round++) {
+                puts.add(Load.run(CLIENTS, ROUND, ROUND, put));
+                sets.add(Load.run(CLIENTS, ROUND, ROUND, set(atLeader)));
+            }
+            Sample peer = Sample.best(puts);
+            Sample own = Sample.best(sets);
+            Sample forwarded = Load.run(CLIENTS, ROUND, ROUND, set(atFollower));
+            double ratio = own.perSecond() / peer.perSecond();
+            show.accept(new Row(
+                    "cluster.set.etcd.peer",
+                    "etcd's puts, 64 clients",
+                    peer.perSecond(),
+                    "/s",
+                    peer,
+                    "-",
+                    1,
+                    null,
+                    null));
+            show.accept(new Row(
+                    "cluster.set.etcd",
+                    "64 clients at the leader",
+                    own.perSecond(),
+                    "/s",
+                    own,
+                    "3 of etcd",
+                    ratio,
+                    "at least " + ETCD_MIN,
+                    ratio >= ETCD_MIN));
+            show.accept(new Row(
+                    "cluster.set.forwarded",
+                    "64 clients at a follower",
+                    forwarded.perSecond(),
+                    "/s",
+                    forwarded,
+                    "at the leader",
+                    forwarded.perSecond() / own.perSecond(),
+                    null,
+                    null));
+        }
+    }
+
+    /** From the kill until a follower acknowledges a Set. */
+    private static Row failOver(LocalCluster cluster) {
+        long[] nanos = new long[KILLS];
+        for (int kill = 0; kill < KILLS; kill++) {
+            int leader = cluster.awaitReady();
+            try (var client = new Client(cluster.process(leader % NODES + 1))) {
+                setWithRetries(client, "before " + kill);
+                long killed = System.nanoTime();
+                cluster.process(leader).kill();
+                setWithRetries(client, "after " + kill);
+                nanos[kill] = System.nanoTime() - killed;
+            }
+            cluster.start(leader);
+        }
+        Sample times = Sample.ofOneByOne(nanos);
+        double seconds = times.p50().toMillis() / 1e3;
+        return new Row(
+                "cluster.fail-over",
+                KILLS + " kills of the leader",
+                seconds,
+                "s",
+                times,
+                "election timeout",
+                seconds / 0.75,
+                "at most " + FAIL_OVER_MAX.toSeconds() + " s",
+                times.p50().compareTo(FAIL_OVER_MAX) <= 0);
+    }
+
+    private static void setWithRetries(Client client, String value) {
+        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        while (true) {
+            try {
+                client.setLeaf(TARGET, 0, value);
+                return;
+            } catch (StatusRuntimeException e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            }
+        }
+    }
+}

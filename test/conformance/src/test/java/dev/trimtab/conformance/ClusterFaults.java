@@ -1,0 +1,141 @@
+package dev.trimtab.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.app.cluster.status.NodeStatus;
+import dev.trimtab.fixtures.server.LocalCluster;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+/** What goes wrong with a cluster under load. Each fault is mended before it returns. */
+record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients load, Random random) {
+    private static final Duration SETTLED = FaultyCluster.SETTLED;
+
+    enum Fault {
+        KILL_LEADER,
+        KILL_FOLLOWER,
+        KILL_ALL,
+        PAUSE_LEADER,
+        ISOLATE_LEADER,
+        LEADER_RETURNS_AFTER_TWO_ELECTIONS,
+        TORN_LAST_ENTRY,
+        FULL_DISK,
+        LOST_DISK,
+        ROLLING_RESTART
+    }
+
+    void cause(Fault fault, int leader) throws Exception {
+        int follower = faulty.others(leader).get(random.nextInt(2));
+        int either = random.nextBoolean() ? leader : follower;
+        switch (fault) {
+            case KILL_LEADER -> whileKilled(leader, () -> {});
+            case KILL_FOLLOWER -> whileKilled(follower, () -> awaitSnapshots(leader));
+            case TORN_LAST_ENTRY -> whileKilled(either, () -> faulty.tearLastEntry(either));
+            case LOST_DISK -> whileKilled(either, () -> faulty.emptyDisk(either));
+            case KILL_ALL -> {
+                cluster.nodes().parallelStream()
+                        .forEach(node -> cluster.process(node).kill());
+                cluster.nodes().parallelStream().forEach(cluster::start);
+            }
+            case PAUSE_LEADER -> whileCutOff(leader, cluster.process(leader)::freeze, cluster.process(leader)::thaw);
+            case ISOLATE_LEADER -> whileCutOff(leader, () -> faulty.isolate(leader), faulty::heal);
+            case LEADER_RETURNS_AFTER_TWO_ELECTIONS -> returnAfterTwoElections(leader);
+            case FULL_DISK -> fillDisk(either);
+            case ROLLING_RESTART -> cluster.nodes().forEach(this::restart);
+        }
+    }
+
+    private void whileKilled(int node, ThrowingRunnable meanwhile) throws Exception {
+        cluster.process(node).kill();
+        load.awaitWritesAt(faulty.others(node));
+        meanwhile.run();
+        cluster.start(node);
+    }
+
+    private interface ThrowingRunnable {
+        void run() throws Exception;
+    }
+
+    /** The leader then has deleted the log that the absent member needs. */
+    private void awaitSnapshots(int leader) {
+        long before = cluster.describe(leader).map(NodeStatus::transaction).orElse(0L);
+        await().atMost(SETTLED)
+                .until(() ->
+                        cluster.describe(leader).map(NodeStatus::transaction).orElse(0L) > before + 250);
+    }
+
+    /** A token that is revoked meanwhile is not accepted by the old leader, whenever that answers. */
+    private void whileCutOff(int leader, Runnable cut, Runnable mend) throws Exception {
+        String token = faulty.untilAnswered(List.of(leader), clients -> clients.rest("POST", "/api/v1/login", "", ""))
+                .path("token")
+                .asText();
+        cut.run();
+        load.awaitWritesAt(faulty.others(leader));
+        try (var http = HttpClient.newHttpClient()) {
+            int other = faulty.others(leader).getFirst();
+            await().atMost(SETTLED)
+                    .until(() ->
+                            send(http, other, "POST", "/api/v1/logout", token).get() == 204);
+            CompletableFuture<Integer> atOldLeader = send(http, leader, "GET", "/api/v1/me", token);
+            mend.run();
+            assertThat(atOldLeader.get()).isIn(401, 503);
+        }
+    }
+
+    private CompletableFuture<Integer> send(HttpClient http, int node, String method, String path, String token) {
+        var request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + cluster.process(node).restPort() + path))
+                .header("Authorization", "Bearer " + token)
+                .method(method, HttpRequest.BodyPublishers.noBody());
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding())
+                .thenApply(HttpResponse::statusCode);
+    }
+
+    /** The leader has entries that nobody else gets. They must not come back with it. */
+    private void returnAfterTwoElections(int leader) {
+        List<Integer> others = faulty.others(leader);
+        others.forEach(node -> cluster.process(node).kill());
+        await().atMost(SETTLED)
+                .until(() -> cluster.describe(leader)
+                        .filter(status -> !status.ready())
+                        .isPresent());
+        cluster.process(leader).kill();
+        others.parallelStream().forEach(cluster::start);
+        load.awaitWritesAt(others);
+        int second = cluster.awaitLeader(others);
+        cluster.process(second).kill();
+        cluster.start(second);
+        load.awaitWritesAt(others);
+        cluster.start(leader);
+    }
+
+    private void fillDisk(int node) throws IOException {
+        if (faulty.hasSmallDisks()) {
+            Path filler = faulty.fillDisk(node);
+            await("the node ends")
+                    .atMost(SETTLED)
+                    .until(() -> !cluster.process(node).isAlive());
+            load.awaitWritesAt(faulty.others(node));
+            assertThatThrownBy(() -> cluster.start(node)).hasMessageContaining("is full");
+            Files.delete(filler);
+            cluster.start(node);
+        }
+    }
+
+    private void restart(int node) {
+        cluster.process(node).close();
+        cluster.start(node);
+        cluster.awaitReady();
+    }
+}

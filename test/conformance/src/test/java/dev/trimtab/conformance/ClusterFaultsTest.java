@@ -1,0 +1,192 @@
+package dev.trimtab.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.app.cluster.ClusterException;
+import dev.trimtab.app.cluster.NodeCommand;
+import dev.trimtab.app.cluster.status.Role;
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.sdcore.Kind;
+import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
+import dev.trimtab.fixtures.server.LocalCluster;
+import dev.trimtab.testing.Scale;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three processes under load, while one fault follows another. Afterwards every member has the same history, and it explains all that the clients saw.
+ *
+ * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run. After a failure the nodes' output stays in the folder that is printed.
+ */
+@Tag("slow")
+class ClusterFaultsTest {
+    private static final int ROUNDS =
+            Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 200));
+    private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
+    private static final Duration SETTLED = FaultyCluster.SETTLED;
+    private static final String SITE = "/site[site-id=berlin]";
+
+    private final Random random = new Random(SEED);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    @Test
+    void nothingAcknowledgedIsLostNothingRefusedAppearsAndBackendsEndInSync() throws Exception {
+        System.out.println("cluster faults with -Dtrimtab.faults.seed=" + SEED + " in " + folder);
+        try (var core = SimulatedSdCore.start();
+                var faulty = new FaultyCluster(folder)) {
+            RegisterClients load = runUnderLoad(faulty, core);
+            assertThat(load.surprises()).as("seed " + SEED).isEmpty();
+            assertInSync(faulty.cluster(), core);
+            assertLinearizable(load.history(), historyOfEveryMember(faulty));
+        }
+    }
+
+    private RegisterClients runUnderLoad(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
+        LocalCluster cluster = faulty.cluster().create();
+        try (var clients = new Clients(cluster.process(1))) {
+            configure(clients, core);
+            try (var workflows = new CountingWorkflows(clients, 2)) {
+                var load = new RegisterClients(cluster, login(clients));
+                try (load) {
+                    runRounds(new ClusterFaults(faulty, cluster, load, random));
+                }
+                try (var afterwards = new Clients(cluster.process(cluster.awaitReady()))) {
+                    workflows.check(afterwards);
+                }
+                return load;
+            }
+        }
+    }
+
+    private static String login(Clients clients) {
+        return clients.rest("POST", "/api/v1/login", "", "")
+                .body()
+                .path("token")
+                .asText();
+    }
+
+    private static void configure(Clients clients, SimulatedSdCore core) {
+        clients.set("system", "/system/targets/target[name=acme]", """
+                {"model": "aether", "version": "2.1.0", "connection": {"adapter": "sd-core"},
+                 "adapter-access": {"host": ["127.0.0.1:%d"]}}""".formatted(core.port()));
+        clients.set("acme", "/traffic-class[traffic-class-id=gold]", "{\"qci\": 9}");
+        clients.set("acme", SITE, """
+                {"imsi-definition": {"mcc": "208", "mnc": "93", "enterprise": 1, "format": "CCCNNEEESSSSSSS"},
+                 "connectivity-service": {"core-5g": {"endpoint": "%s"}},
+                 "ip-domain": [{"ip-domain-id": "pool", "dnn": "internet", "subnet": "10.1.0.0/16"}]}""".formatted(core.coreEndpoint()));
+    }
+
+    private void runRounds(ClusterFaults run) throws Exception {
+        LocalCluster cluster = run.cluster();
+        List<ClusterFaults.Fault> faults = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            if (faults.isEmpty()) {
+                faults.addAll(List.of(ClusterFaults.Fault.values()));
+                Collections.shuffle(faults, random);
+            }
+            ClusterFaults.Fault fault = faults.removeLast();
+            replaceDeviceGroup(run.faulty(), round);
+            int leader = cluster.awaitReady();
+            System.out.println(Instant.now() + " round " + round + ": " + fault + ", node " + leader + " leads");
+            run.cause(fault, leader);
+            run.load().awaitWritesAt(cluster.nodes());
+        }
+    }
+
+    /** The core must lose the group of the round before, which only the adapter's ledger still knows. */
+    private static void replaceDeviceGroup(FaultyCluster faulty, int round) {
+        String group = SITE + "/device-group[device-group-id=round-%d]";
+        String body = """
+                {"operations": [{"operation": "delete", "target": "acme", "path": "%s"},
+                 {"operation": "update", "target": "acme", "path": "%s",
+                  "value": {"ip-domain": "pool", "mbr": {"uplink": "0", "downlink": "0"}, "traffic-class": "gold"}}]}""".formatted(group.formatted(round + 1000), group.formatted(round + 1001));
+        faulty.untilAnswered(
+                faulty.cluster().nodes(), clients -> clients.rest("POST", "/api/v1/transactions", body, ""));
+    }
+
+    private void assertInSync(LocalCluster cluster, SimulatedSdCore core) {
+        await().atMost(SETTLED).ignoreExceptions().untilAsserted(() -> {
+            try (var clients = new Clients(cluster.process(1))) {
+                assertThat(clients.get("system", "/system/targets/target[name=acme]/state"))
+                        .contains("sync\":\"in-sync\"");
+            }
+            assertThat(core.objects(Kind.DEVICE_GROUP).keySet()).containsExactly("round-" + (ROUNDS + 1000));
+        });
+    }
+
+    /** Each member leads in turn, and shows the history from its own files and the configuration from its own trees. */
+    private List<JsonNode> historyOfEveryMember(FaultyCluster faulty) {
+        LocalCluster cluster = faulty.cluster();
+        List<List<JsonNode>> histories = new ArrayList<>();
+        Set<JsonNode> configurations = new HashSet<>();
+        for (int node : cluster.nodes()) {
+            await().atMost(SETTLED).ignoreException(ClusterException.class).untilAsserted(() -> {
+                cluster.send(node, new NodeCommand.TransferLeader("node-" + node));
+                long term = cluster.describe(cluster.awaitReady()).orElseThrow().term();
+                List<JsonNode> history = history(faulty, node);
+                JsonNode configuration = faulty.untilAnswered(
+                        List.of(node), clients -> clients.rest("GET", "/aether/v2.1.x/acme?content=config", "", ""));
+                assertThat(cluster.describe(node))
+                        .hasValueSatisfying(status -> assertThat(List.of(status.role(), status.term()))
+                                .containsExactly(Role.LEADER, term));
+                histories.add(history);
+                configurations.add(configuration);
+            });
+        }
+        List<JsonNode> first = histories.getFirst();
+        assertThat(first.getFirst().path("transaction").asLong())
+                .as("the history has no gap")
+                .isEqualTo(first.size());
+        histories.forEach(other -> assertThat(other.equals(first))
+                .as("the members have one history")
+                .isTrue());
+        assertThat(configurations).hasSize(1);
+        return first;
+    }
+
+    private List<JsonNode> history(FaultyCluster faulty, int node) {
+        List<JsonNode> all = new ArrayList<>();
+        String before = "";
+        do {
+            String path = "/api/v1/transactions?limit=500" + before;
+            JsonNode page = faulty.untilAnswered(List.of(node), clients -> clients.rest("GET", path, "", ""));
+            page.path("transactions").forEach(one -> {
+                // What the backend answered is noted later, and is no part of the transaction.
+                one.path("targets").forEach(target -> ((ObjectNode) target).retain("name", "target", "revision"));
+                all.add(one);
+            });
+            before = page.has("next") ? "&before=" + page.path("next").asText() : "";
+        } while (!before.isEmpty());
+        return all;
+    }
+
+    private void assertLinearizable(RegisterHistory seen, List<JsonNode> history) {
+        Map<String, List<Long>> committed = history.stream()
+                .filter(one -> one.path("comment").asText().startsWith(RegisterClients.COMMENT))
+                .collect(Collectors.groupingBy(
+                        one -> one.path("comment").asText().substring(RegisterClients.COMMENT.length()),
+                        Collectors.mapping(one -> one.path("transaction").asLong(), Collectors.toList())));
+        Stream.of(RegisterHistory.Kind.values()).forEach(kind -> System.out.println(kind + ": " + seen.count(kind)));
+        assertThat(seen.count(RegisterHistory.Kind.READ)).isPositive();
+        assertThat(seen.violations(committed)).as("seed " + SEED).isEmpty();
+    }
+}
