@@ -120,7 +120,11 @@ final class Client implements AutoCloseable {
                     }
 
                     @Override
-                    public void onError(Throwable failure) {}
+                    public void onError(Throwable failure) {
+                        if (!channel.isShutdown()) {
+                            System.err.println("a subscription has ended: " + failure);
+                        }
+                    }
 
                     @Override
                     public void onCompleted() {}

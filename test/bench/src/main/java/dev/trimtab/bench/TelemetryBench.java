@@ -186,12 +186,12 @@ final class TelemetryBench {
             var _ = awaitAll(heard, 0);
             IntFunction<LongStream> change = i -> {
                 long start = System.nanoTime();
-                writer.setLeaf("t", 0, "value " + i);
+                writer.setLeaf("t", 0, "value " + i + " at " + start);
                 return LongStream.of(awaitAll(heard, start));
             };
-            IntStream.range(0, 200).forEach(i -> change.apply(i).close());
+            IntStream.range(0, 100).forEach(i -> change.apply(i).close());
             double kilobytes = (server.heapBytes() - before) / 1e3 / SUBSCRIBERS;
-            Sample times = Sample.ofOneByOne(IntStream.range(200, 300)
+            Sample times = Sample.ofOneByOne(IntStream.range(100, 150)
                     .boxed()
                     .flatMapToLong(change::apply)
                     .toArray());
