@@ -22,7 +22,7 @@ final class SliceBench {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int SITES = Integer.getInteger("bench.sites", 100);
     private static final int WARM_UP = Integer.getInteger("bench.warm-up", 600);
-    private static final int MEASURED = 200;
+    private static final int MEASURED = Integer.getInteger("bench.changes", 200);
     private static final int MILLIS_MAX = 20;
     private static final int GROWTH_MAX = 2;
     private static final int PARTS = 4;
