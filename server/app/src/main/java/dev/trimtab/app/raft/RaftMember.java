@@ -61,6 +61,8 @@ public final class RaftMember implements AutoCloseable {
 
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
+    /** The newest request for a snapshot. Ratis does not answer it when it closes. */
+    private volatile CompletableFuture<?> snapshot = CompletableFuture.completedFuture(null);
 
     /** A member as the configuration of the cluster has it. */
     public record Peer(String name, String address) {
@@ -229,9 +231,11 @@ public final class RaftMember implements AutoCloseable {
     public CompletableFuture<Void> compact() {
         var request = SnapshotManagementRequest.newCreate(
                 client, server.getId(), group, calls.incrementAndGet(), SNAPSHOT_TIMEOUT.toMillis());
-        return server.snapshotManagementAsync(request).thenAccept(reply -> {
-            if (!reply.isSuccess()) {
-                throw new CompletionException(reply.getException());
+        CompletableFuture<RaftClientReply> reply = server.snapshotManagementAsync(request);
+        snapshot = reply;
+        return reply.thenAccept(done -> {
+            if (!done.isSuccess()) {
+                throw new CompletionException(done.getException());
             }
         });
     }
@@ -309,6 +313,7 @@ public final class RaftMember implements AutoCloseable {
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("the log did not close cleanly");
         }
+        snapshot.cancel(false);
         state.replica().close();
     }
 }
