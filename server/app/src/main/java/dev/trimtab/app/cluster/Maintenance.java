@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 final class Maintenance {
     private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
 
+    private static final int ELECTION_TIMEOUTS_MAX = 8;
     private static final int RESTARTS_MAX = 3;
     private static final Duration RESTART_WINDOW = Duration.ofMinutes(1);
 
@@ -55,7 +56,12 @@ final class Maintenance {
     /** Joins, or finds out that it was removed. */
     void checkMembership() {
         try {
-            if (node.isVoting()) {
+            Duration silence = node.settings().electionTimeout().multipliedBy(ELECTION_TIMEOUTS_MAX);
+            if (node.member()
+                    .filter(member -> member.isRunning() && member.missesElection(silence))
+                    .isPresent()) {
+                restart();
+            } else if (node.isVoting()) {
                 node.member().filter(member -> member.leader().isEmpty()).ifPresent(this::checkRemoved);
             } else if (node.member().filter(member -> !member.isRunning()).isPresent()) {
                 restart();

@@ -155,6 +155,17 @@ public final class RaftMember implements AutoCloseable {
         return info.isAlive();
     }
 
+    /**
+     * Whether it should have stood for election long ago. Ratis waits while a message of the leader is being handled, and does not count off one
+     * that has failed.
+     */
+    public boolean missesElection(Duration silence) {
+        var follower = info.getRoleInfoProto().getFollowerInfo();
+        return follower.getOutstandingOp() != 0
+                && follower.getLeaderInfo().getLastRpcElapsedTimeMs() > silence.toMillis()
+                && !isInstallingSnapshot();
+    }
+
     /** Whether a leader is known, and this member has applied its log but for the last moments. */
     public boolean isUpToDate() {
         TermIndex applied = machine.getLastAppliedTermIndex();

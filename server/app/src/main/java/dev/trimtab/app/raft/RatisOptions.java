@@ -75,6 +75,8 @@ final class RatisOptions {
         Log.Appender.setBufferByteLimit(properties, ENTRY_BYTES_MAX);
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf(2 * ENTRY_BYTES_MAX.getSize()));
         Log.Appender.setSnapshotChunkSizeMax(properties, ENTRY_BYTES_MAX);
+        // Composed, one append that fails because a snapshot has overtaken it makes all later ones fail.
+        Log.setAppendEntriesComposeEnabled(properties, false);
         // An entry for each advance of the commit index would double the fsyncs.
         Log.setLogMetadataEnabled(properties, false);
         // A member that is away must not fill the others' disks.
