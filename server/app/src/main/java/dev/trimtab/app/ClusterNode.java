@@ -73,6 +73,7 @@ final class ClusterNode {
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-route", ROLE_POLL, roles::route)));
         parts.keep(supervisor.start(new RoleController(roles)));
         parts.keep(commands::handOver);
+        parts.keep(roles::startNoMore);
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-tls", TLS_POLL, tls::reload)));
         commands.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
         if (view.self().role() == Role.WAITING) {

@@ -43,7 +43,7 @@ final class Roles implements NodeServices, AutoCloseable {
     private volatile boolean isServing;
     private volatile String problem = "";
     private long retryAt = System.nanoTime();
-    private boolean closed;
+    private volatile boolean closed;
 
     /** Starts the leader's services and puts them behind the node's ports. */
     @FunctionalInterface
@@ -87,6 +87,11 @@ final class Roles implements NodeServices, AutoCloseable {
                             .orElseGet(Routing.None::new),
                     now != null && member.isUpToDate());
         }
+    }
+
+    /** The node is about to stop: what runs goes on, and nothing new starts. */
+    void startNoMore() {
+        closed = true;
     }
 
     /** Starts or closes what the role asks for now. */

@@ -15,12 +15,14 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
@@ -29,6 +31,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -56,8 +59,19 @@ class SouthboundTest {
 
     private final TestServer server = new TestServer(MODELS);
     private final List<FakeBackend> backends = new CopyOnWriteArrayList<>();
+    private volatile boolean isDeposed;
     private final Southbound southbound =
-            new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "server-1");
+            new Southbound(deposable(), server.targets(), this::connect, Clock.systemUTC(), "server-1");
+
+    private ConfigStore deposable() {
+        return (ConfigStore) Proxy.newProxyInstance(
+                ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, call, arguments) -> {
+                    if (isDeposed && call.getName().equals("confirmLeadership")) {
+                        throw new Failure.Unavailable("the leader", Duration.ofSeconds(1)).asException();
+                    }
+                    return call.invoke(server.store(), arguments);
+                });
+    }
 
     private Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
         var backend =
@@ -80,6 +94,21 @@ class SouthboundTest {
     void stop() {
         southbound.close();
         server.close();
+    }
+
+    @Test
+    void backendThatFencesADeposedLeaderHasRefusedNothingAndGetsNothingMore() {
+        backend().hold();
+        backend().failNext(new BackendRefusedException("PERMISSION_DENIED: the term is over"));
+        long index = server.commit(update("/item[name=pen]/price", "1")).index();
+        await().until(() -> backend().changes().size() == 2);
+
+        isDeposed = true;
+        backend().answer();
+
+        await().until(() -> "\"unreachable\"".equals(state("sync")));
+        assertThat(server.store().results(index)).isEmpty();
+        assertThat(backend().changes()).hasSize(2);
     }
 
     @Test
