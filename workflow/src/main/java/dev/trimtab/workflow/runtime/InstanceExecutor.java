@@ -334,7 +334,7 @@ final class InstanceExecutor {
                         "",
                         Configurations.revisions(change.revisions()),
                         false)
-                : parts.transactions().undoing(new RollbackCommand(principal, change.undone(), comment, "", false));
+                : parts.transactions().undoing(RollbackCommand.automatic(principal, change.undone(), comment));
         return new Command(
                 principal,
                 wanted.operations(),
@@ -343,7 +343,7 @@ final class InstanceExecutor {
                 wanted.expected(),
                 false,
                 instances.replacement(kept, made),
-                isUndo || wanted.isUndo());
+                isUndo ? Command.Undo.REQUESTED : wanted.undo());
     }
 
     /** The id of the instance whose step has an idempotency key. */

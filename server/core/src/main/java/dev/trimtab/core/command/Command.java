@@ -17,7 +17,7 @@ import java.util.Map;
  * @param expected revisions that targets must be at (REST's If-Match); none for a target that is not named
  * @param dryRun whether to stop before the commit
  * @param records changed with the configuration, all or nothing, and also if the configuration is as the command wants it already
- * @param isUndo whether it rolls back an earlier transaction; a model's plugin is told so
+ * @param undo whether it rolls back an earlier transaction
  */
 public record Command(
         Principal principal,
@@ -27,7 +27,17 @@ public record Command(
         Map<TargetId, Revision> expected,
         boolean dryRun,
         List<RecordChange> records,
-        boolean isUndo) {
+        Undo undo) {
+
+    /** Whether a command takes something back, and who wants that. */
+    public enum Undo {
+        NONE,
+        /** Somebody asks for it, or has said what it consists of. */
+        REQUESTED,
+        /** The server takes back exactly one transaction, as was agreed when that was made. It needs no approval. */
+        AUTOMATIC
+    }
+
     public Command {
         operations = List.copyOf(operations);
         expected = Map.copyOf(expected);
@@ -43,7 +53,7 @@ public record Command(
             Map<TargetId, Revision> expected,
             boolean dryRun,
             List<RecordChange> records) {
-        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, false);
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, Undo.NONE);
     }
 
     /** A command that changes no record. */
@@ -55,6 +65,11 @@ public record Command(
             Map<TargetId, Revision> expected,
             boolean dryRun) {
         this(principal, operations, comment, idempotencyKey, expected, dryRun, List.of());
+    }
+
+    /** A model's plugin is told so. */
+    public boolean isUndo() {
+        return undo != Undo.NONE;
     }
 
     /** A command without options. */

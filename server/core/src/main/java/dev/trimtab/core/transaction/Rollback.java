@@ -94,7 +94,7 @@ final class Rollback {
                 expected,
                 request.dryRun(),
                 List.of(),
-                true);
+                request.undo());
     }
 
     /**

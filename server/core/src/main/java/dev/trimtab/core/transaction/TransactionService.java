@@ -430,7 +430,7 @@ public final class TransactionService implements AutoCloseable {
         // Without the target: the readers of every other target of the transaction see the comment, too.
         String reason = "a backend refused transaction " + refusal.index();
         try {
-            CommitResult undone = rollBack(principal, refusal.index(), reason, false);
+            CommitResult undone = rollBack(RollbackCommand.automatic(principal, refusal.index(), reason), () -> false);
             return new Failure.Refused(refusal.target(), refusal.index(), refusal.message(), undone.index());
         } catch (FailureException e) {
             String why = refusal.message() + "; it could not be undone: "

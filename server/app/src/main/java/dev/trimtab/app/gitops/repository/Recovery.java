@@ -89,7 +89,7 @@ public record Recovery(Services services, Planner planner) {
                             plan.revisions(),
                             false,
                             positions(restorer, files, git, checkout),
-                            true));
+                            Command.Undo.REQUESTED));
         } catch (MistakesException e) {
             throw Planner.refusal(plan, e);
         }
