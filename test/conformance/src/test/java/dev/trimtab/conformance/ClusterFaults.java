@@ -31,6 +31,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         LEADER_RETURNS_AFTER_TWO_ELECTIONS,
         TORN_LAST_ENTRY,
         FULL_DISK,
+        LOST_VOTE,
         LOST_DISK,
         ROLLING_RESTART
     }
@@ -42,6 +43,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             case KILL_LEADER -> whileKilled(leader, () -> {});
             case KILL_FOLLOWER -> whileKilled(follower, () -> awaitSnapshots(leader));
             case TORN_LAST_ENTRY -> whileKilled(either, () -> faulty.tearLastEntry(either));
+            case LOST_VOTE -> whileKilled(either, () -> faulty.loseVote(either));
             case LOST_DISK -> whileKilled(either, () -> faulty.emptyDisk(either));
             case KILL_ALL -> {
                 cluster.nodes().parallelStream()

@@ -92,7 +92,8 @@ class ClusterFaultsTest {
         clients.set("acme", SITE, """
                 {"imsi-definition": {"mcc": "208", "mnc": "93", "enterprise": 1, "format": "CCCNNEEESSSSSSS"},
                  "connectivity-service": {"core-5g": {"endpoint": "%s"}},
-                 "ip-domain": [{"ip-domain-id": "pool", "dnn": "internet", "subnet": "10.1.0.0/16"}]}""".formatted(core.coreEndpoint()));
+                 "ip-domain": [{"ip-domain-id": "pool", "dnn": "internet", "subnet": "10.1.0.0/16"}],
+                 "slice": [{"slice-id": "video", "sst": "1", "sd": "010203", "default-behavior": "ALLOW-ALL"}]}""".formatted(core.coreEndpoint()));
     }
 
     private void runRounds(ClusterFaults run) throws Exception {
@@ -115,10 +116,17 @@ class ClusterFaultsTest {
     /** The core must lose the group of the round before, which only the adapter's ledger still knows. */
     private static void replaceDeviceGroup(FaultyCluster faulty, int round) {
         String group = SITE + "/device-group[device-group-id=round-%d]";
+        String member = SITE + "/slice[slice-id=video]/device-group[device-group=round-%d]";
         String body = """
                 {"operations": [{"operation": "delete", "target": "acme", "path": "%s"},
+                 {"operation": "update", "target": "acme", "path": "%s", "value": {"enable": true}},
+                 {"operation": "delete", "target": "acme", "path": "%s"},
                  {"operation": "update", "target": "acme", "path": "%s",
-                  "value": {"ip-domain": "pool", "mbr": {"uplink": "0", "downlink": "0"}, "traffic-class": "gold"}}]}""".formatted(group.formatted(round + 1000), group.formatted(round + 1001));
+                  "value": {"ip-domain": "pool", "mbr": {"uplink": "0", "downlink": "0"}, "traffic-class": "gold"}}]}""".formatted(
+                        member.formatted(round + 1000),
+                        member.formatted(round + 1001),
+                        group.formatted(round + 1000),
+                        group.formatted(round + 1001));
         faulty.untilAnswered(
                 faulty.cluster().nodes(), clients -> clients.rest("POST", "/api/v1/transactions", body, ""));
     }

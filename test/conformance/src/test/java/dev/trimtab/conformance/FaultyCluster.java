@@ -196,6 +196,14 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
         }
     }
 
+    /** As Ratis leaves the file if the disk is full during an election. */
+    void loseVote(int node) throws IOException {
+        try (Stream<Path> files = Files.walk(data(node).resolve("cluster"))) {
+            Files.write(
+                    files.filter(file -> file.endsWith("raft-meta")).findFirst().orElseThrow(), new byte[0]);
+        }
+    }
+
     void emptyDisk(int node) throws IOException {
         try (Stream<Path> files = Files.walk(data(node))) {
             for (Path file : files.skip(1).sorted(Comparator.reverseOrder()).toList()) {

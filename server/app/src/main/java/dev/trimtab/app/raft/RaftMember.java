@@ -88,6 +88,7 @@ public final class RaftMember implements AutoCloseable {
         machine.getStateMachineStorage().repair();
         var files = new RatisLogFiles(membership, data);
         files.cutTornEntry();
+        files.replaceLostVote(membership.name());
         files.deleteReplacedBy(machine.getStateMachineStorage().newestIndex());
         this.group = RaftGroupId.valueOf(membership.cluster());
         RaftPeer self = new Peer(membership.name(), membership.address()).toRatis();

@@ -3,6 +3,7 @@ package dev.trimtab.app.raft;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the log files of Ratis while it does not run.
+ * Reads and repairs the files of Ratis while it does not run.
  *
  * <p>A file has a header, then entries, then zeros. An entry is its length as a varint, its bytes, and the CRC-32C of both.
  */
@@ -29,6 +30,7 @@ final class RatisLogFiles {
     private static final int HEADER_BYTES = "RaftLog1".length();
 
     private final NavigableMap<Long, Path> files = new TreeMap<>();
+    private final Path vote;
 
     /** Takes entries in their order. */
     @FunctionalInterface
@@ -44,7 +46,9 @@ final class RatisLogFiles {
     }
 
     RatisLogFiles(Membership membership, DataFolder data) throws IOException {
-        for (Path file : DurableFiles.list(membership.folder(data).resolve("current"))) {
+        Path current = membership.folder(data).resolve("current");
+        this.vote = current.resolve("raft-meta");
+        for (Path file : DurableFiles.list(current)) {
             Matcher name = NAME.matcher(file.getFileName().toString());
             if (name.matches()) {
                 files.put(Long.parseLong(name.group(1) == null ? name.group(2) : name.group(1)), file);
@@ -85,6 +89,23 @@ final class RatisLogFiles {
                 .addKeyValue("file", file)
                 .addKeyValue("bytes", written - end)
                 .log("a torn last entry was cut off");
+    }
+
+    /**
+     * Replaces the term and vote that Ratis loses when it writes them to a full disk: it puts an empty file in the place of the old one.
+     *
+     * <p>A member may always move to a higher term and vote for itself, as a candidate does. No term is as high as the time in
+     * milliseconds, since elections take longer, so it cannot vote twice in one.
+     */
+    void replaceLostVote(String member) throws IOException {
+        if (Files.exists(vote) && Files.size(vote) == 0) {
+            long term = System.currentTimeMillis();
+            DurableFiles.replace(
+                    vote, ("term=" + term + "\nvotedFor=" + member + "\n").getBytes(StandardCharsets.UTF_8));
+            LOG.atWarn()
+                    .addKeyValue("term", term)
+                    .log("a full disk has destroyed the member's term; it goes on in a higher one");
+        }
     }
 
     /**
