@@ -31,6 +31,8 @@ export const routes: Routes = [
       { path: 'workflows', title: 'Workflows', loadComponent: () => import('./pages/workflows/workflows').then(m => m.WorkflowsPage) },
       { path: 'workflows/:id', title: 'Workflow', loadComponent: () => import('./pages/workflows/instance').then(m => m.WorkflowInstancePage) },
       { path: 'new-workflow/:name', title: 'Start a workflow', loadComponent: () => import('./pages/workflows/start-workflow').then(m => m.StartWorkflowPage) },
+      { path: 'approvals', title: 'Approvals', loadComponent: () => import('./pages/approvals/approvals').then(m => m.ApprovalsPage) },
+      { path: 'approvals/:id', title: 'Request for approval', loadComponent: () => import('./pages/approvals/approval').then(m => m.ApprovalPage) },
       { path: 'loops', title: 'Control loops', loadComponent: () => import('./pages/loops/loops').then(m => m.LoopsPage) },
       { path: 'loops/:name', title: 'Control loop', loadComponent: () => import('./pages/loops/loop').then(m => m.LoopPage) },
       { path: 'models', title: 'Models', loadComponent: () => import('./pages/models/models').then(m => m.ModelsPage) },

@@ -12,6 +12,7 @@ interface Body {
   detail?: string;
   violations?: Violation[];
   conflicts?: Conflict[];
+  approval?: string;
 }
 
 /** Why a request failed, as the server says it (RFC 9457); `docs/rest.md` lists the types. */
@@ -20,6 +21,8 @@ export class Problem extends Error {
   readonly title: string;
   readonly violations: Violation[];
   readonly conflicts: Conflict[];
+  /** The request for approval that the change waits as. */
+  readonly approval?: string;
 
   constructor(
     readonly status: number,
@@ -30,6 +33,7 @@ export class Problem extends Error {
     this.title = body.title ?? 'That did not work';
     this.violations = body.violations ?? [];
     this.conflicts = body.conflicts ?? [];
+    this.approval = body.approval;
   }
 
   static async of(response: Response): Promise<Problem> {

@@ -41,9 +41,16 @@ export class Transactions {
     return editsOf(targets);
   }
 
-  /** Undoes a transaction with another one. */
-  undo(index: number, comment: string): Promise<{ transaction?: number }> {
-    return this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, { comment: comment || undefined });
+  /** Undoes a transaction with another one, or asks for the approval that this needs. */
+  async undo(index: number, comment: string): Promise<{ transaction?: number; approval?: string }> {
+    const options = { query: { comment: comment || undefined }, headers: { Prefer: 'request-approval' } };
+    try {
+      return (await this.http.send<{ transaction?: number }>('POST', url('/api/v1/transactions/{index}/rollback', { index }), options)).body;
+    } catch (error) {
+      const { approval } = Problem.from(error);
+      if (approval) return { approval };
+      throw error;
+    }
   }
 }
 

@@ -38,7 +38,8 @@ export class Basket {
 
   /** Reads what the server has: another window, or the command line, may have changed it. */
   async load(): Promise<void> {
-    const sets = await this.api.list();
+    // One that waits for a second person is on the page of its request.
+    const sets = (await this.api.list()).filter(set => !set.approval);
     const newest = sets.sort((a, b) => b.edited.localeCompare(a.edited))[0];
     await this.show(newest?.id ?? null);
   }

@@ -46,6 +46,7 @@ export class Menu {
           { name: 'Start', link: '/' },
           { name: 'Targets', link: '/targets' },
           { name: 'Workflows', link: '/workflows' },
+          { name: 'Approvals', link: '/approvals' },
           { name: 'Loops', link: '/loops' },
           { name: 'History', link: '/history' },
         ],

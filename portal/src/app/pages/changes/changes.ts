@@ -1,5 +1,6 @@
 import { Component, computed, inject, signal, viewChild } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
+import { Approvals, approvers } from '../../api/approvals';
 import { Conflict } from '../../api/problem';
 import { Basket } from '../../basket/basket';
 import { Attempt } from '../../ui/attempt';
@@ -21,6 +22,7 @@ import { ConflictNote } from './conflict-note';
 })
 export class ChangesPage {
   private readonly router = inject(Router);
+  private readonly approvals = inject(Approvals);
   protected readonly basket = inject(Basket);
 
   protected readonly comment = signal('');
@@ -41,6 +43,9 @@ export class ChangesPage {
     return `${first.leaf || verb !== 'Set' ? verb : 'Add'} ${what}${others.length ? ` and ${others.length} more` : ''}`;
   });
   protected readonly heading = computed(() => `${this.edits().length} change${this.edits().length === 1 ? '' : 's'}, not committed yet`);
+
+  /** Who has to approve it; empty if nobody has to. */
+  protected readonly approvers = computed(() => approvers(this.shown()?.approvalRules ?? []));
 
   constructor() {
     this.review.reload(); // others may have changed the same places since
@@ -64,6 +69,14 @@ export class ChangesPage {
     return this.run(async () => {
       const { transaction } = await this.basket.commit(this.comment().trim() || this.summary());
       await this.router.navigate(transaction ? ['/history', transaction] : ['/']);
+    });
+  }
+
+  protected requestApproval(): Promise<void> {
+    return this.run(async () => {
+      const { id } = await this.approvals.request(this.basket.id()!, this.comment().trim() || this.summary());
+      await this.router.navigate(['/approvals', id]);
+      await this.basket.load();
     });
   }
 

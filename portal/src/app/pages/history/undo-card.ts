@@ -35,8 +35,8 @@ export class UndoCard {
   protected async undo(): Promise<void> {
     const { transaction: index, comment } = this.transaction();
     const isUndone = await this.attempt.run(async () => {
-      const { transaction } = await this.api.undo(index, comment ? `Undo: ${comment}` : `Undo transaction ${index}`);
-      await this.router.navigate(transaction ? ['/history', transaction] : ['/history']);
+      const { transaction, approval } = await this.api.undo(index, comment ? `Undo: ${comment}` : `Undo transaction ${index}`);
+      await this.router.navigate(approval ? ['/approvals', approval] : transaction ? ['/history', transaction] : ['/history']);
     });
     if (!isUndone) this.preview.reload();
   }

@@ -2,6 +2,8 @@ package dev.trimtab.cli.common;
 
 import dev.trimtab.client.ApiRequest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 
@@ -33,6 +35,11 @@ public final class ChangeOptions {
             description = "the key of an earlier try: what that one has done is not done again")
     private String idempotencyKey = "";
 
+    @Option(
+            names = "--request-approval",
+            description = "if the change needs a second person, asks for that approval; see 'approvals'")
+    private boolean requestsApproval;
+
     public boolean dryRun() {
         return dryRun;
     }
@@ -54,8 +61,11 @@ public final class ChangeOptions {
         if (undoIfRefused) {
             asked = asked.query("undo-if-refused", "true").longerBy(LONGEST_WAIT);
         }
-        return waitSeconds > 0
-                ? asked.header("Prefer", "wait=" + waitSeconds).longerBy(Duration.ofSeconds(waitSeconds))
-                : asked;
+        List<String> preferences = new ArrayList<>(requestsApproval ? List.of("request-approval") : List.of());
+        if (waitSeconds > 0) {
+            preferences.add("wait=" + waitSeconds);
+            asked = asked.longerBy(Duration.ofSeconds(waitSeconds));
+        }
+        return preferences.isEmpty() ? asked : asked.header("Prefer", String.join(", ", preferences));
     }
 }

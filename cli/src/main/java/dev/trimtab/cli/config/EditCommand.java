@@ -129,6 +129,7 @@ public final class EditCommand implements Callable<Integer> {
                 .path("id")
                 .asText();
         String changeSet = CHANGE_SETS + "/" + id;
+        boolean awaitsApproval = false;
         try {
             api.send(new ApiRequest("POST", changeSet + "/operations").body(replacement(after)));
             if (!read(api).equals(before)) { // from now on the change set notices it
@@ -137,8 +138,17 @@ public final class EditCommand implements Callable<Integer> {
                 return ExitCode.REFUSED;
             }
             return change.commit(api, changeSet);
+        } catch (RefusedException e) {
+            awaitsApproval = e.problem().document().has("approval");
+            if (!awaitsApproval) {
+                throw e;
+            }
+            Failures.explain(terminal.err(), e);
+            return ExitCode.REFUSED;
         } finally {
-            discard(api, changeSet);
+            if (!awaitsApproval) {
+                discard(api, changeSet);
+            }
         }
     }
 

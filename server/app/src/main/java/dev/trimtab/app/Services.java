@@ -24,6 +24,7 @@ import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.telemetry.Instruments;
 import dev.trimtab.app.telemetry.Telemetry;
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
@@ -185,6 +186,8 @@ final class Services implements AutoCloseable {
                         config.limits().eventStreamsMax()),
                 new PickService(plugins),
                 changeSets,
+                new Approvals(
+                        new Approvals.Services(store, targets, models, authorizer, transactions, changeSets, clock)),
                 workflows,
                 gitOps,
                 southbound,

@@ -9,6 +9,8 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.history.History;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
@@ -307,6 +309,10 @@ final class InstanceExecutor {
                 kept = present;
                 return kept.instance().state();
             }
+            if (e.failure() instanceof Failure.ApprovalRequired required
+                    && !required.request().isEmpty()) {
+                return sleep(now().plus(required.retryAfter()));
+            }
             if ((change.undone() != 0 || pending.effect() instanceof Effect.Call)
                     && e.failure() instanceof Failure.Conflict) {
                 return sleep(now().plus(PAUSE)); // a target has changed just now, perhaps elsewhere
@@ -334,7 +340,7 @@ final class InstanceExecutor {
                         "",
                         Configurations.revisions(change.revisions()),
                         false)
-                : parts.transactions().undoing(RollbackCommand.automatic(principal, change.undone(), comment));
+                : parts.transactions().undoing(rollback(principal, change.undone(), comment));
         return new Command(
                 principal,
                 wanted.operations(),
@@ -349,6 +355,17 @@ final class InstanceExecutor {
     /** The id of the instance whose step has an idempotency key. */
     static String instanceOf(String key) {
         return key.substring(0, Math.max(0, key.lastIndexOf('/')));
+    }
+
+    /** A definition can name any transaction. Only the undo of the instance's own is automatic. */
+    private RollbackCommand rollback(Principal principal, long index, String comment) {
+        Transaction undone = History.find(index, parts.store());
+        return undone.principal().equals(principal.subject())
+                        && undone.idempotencyKey()
+                                .text()
+                                .startsWith(kept.instance().id() + "/")
+                ? RollbackCommand.automatic(principal, index, comment)
+                : new RollbackCommand(principal, index, comment, "", false);
     }
 
     /** The idempotency key of a step. */

@@ -19,6 +19,7 @@ final class Problems {
                     Failure.FailedPrecondition _,
                     Failure.KeyReused _,
                     Failure.GuardRail _,
+                    Failure.ApprovalRequired _,
                     Failure.Proposed _ -> Problem.standard("runtime", 409, detail);
             case Failure.Unsupported _ -> Problem.standard("runtime", 501, detail);
             case Failure.Refused _ -> Problem.standard("communication", 502, detail);

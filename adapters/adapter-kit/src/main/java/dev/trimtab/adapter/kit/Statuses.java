@@ -45,7 +45,8 @@ final class Statuses {
                 Status.INVALID_ARGUMENT;
             case Failure.Unsupported _ -> Status.UNIMPLEMENTED;
             case Failure.Conflict _, Failure.Refused _ -> Status.ABORTED;
-            case Failure.FailedPrecondition _, Failure.GuardRail _, Failure.Proposed _ -> Status.FAILED_PRECONDITION;
+            case Failure.FailedPrecondition _, Failure.GuardRail _, Failure.ApprovalRequired _, Failure.Proposed _ ->
+                Status.FAILED_PRECONDITION;
             case Failure.Throttled _ -> Status.RESOURCE_EXHAUSTED;
             case Failure.Unavailable _ -> Status.UNAVAILABLE;
             case Failure.OutcomeUnknown _ -> Status.DEADLINE_EXCEEDED;

@@ -77,7 +77,8 @@ final class GnmiFailures {
             case Failure.UnknownNode _ -> unknownNode;
             case Failure.Unsupported _ -> Code.UNIMPLEMENTED;
             case Failure.Conflict _, Failure.Refused _ -> Code.ABORTED;
-            case Failure.FailedPrecondition _, Failure.GuardRail _, Failure.Proposed _ -> Code.FAILED_PRECONDITION;
+            case Failure.FailedPrecondition _, Failure.GuardRail _, Failure.ApprovalRequired _, Failure.Proposed _ ->
+                Code.FAILED_PRECONDITION;
             case Failure.Throttled _ -> Code.RESOURCE_EXHAUSTED;
             case Failure.Unavailable _ -> Code.UNAVAILABLE;
             case Failure.OutcomeUnknown _ -> Code.DEADLINE_EXCEEDED;
@@ -112,6 +113,8 @@ final class GnmiFailures {
                 List.of(info("GUARD_RAIL", Map.of("loop", loop, "reason", reason, "rule", rule)));
             case Failure.Proposed(String loop, String changeSet) ->
                 List.of(info("PROPOSED", Map.of("loop", loop, "change-set", changeSet)));
+            case Failure.ApprovalRequired required ->
+                List.of(info("APPROVAL_REQUIRED", Map.of("approval", required.request())));
             case Failure.KeyReused reused ->
                 List.of(info("KEY_REUSED", Map.of("transaction", Long.toString(reused.transaction()))));
             case Failure.OutcomeUnknown(String id) -> List.of(info("OUTCOME_UNKNOWN", Map.of("transaction", id)));

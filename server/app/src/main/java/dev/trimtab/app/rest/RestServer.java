@@ -49,6 +49,7 @@ import dev.trimtab.app.rest.target.ImportResource;
 import dev.trimtab.app.rest.target.TargetResource;
 import dev.trimtab.app.rest.telemetry.RequestObserver;
 import dev.trimtab.app.rest.telemetry.TelemetryRoutes;
+import dev.trimtab.app.rest.transaction.ApprovalResource;
 import dev.trimtab.app.rest.transaction.ChangeSetResource;
 import dev.trimtab.app.rest.transaction.Changes;
 import dev.trimtab.app.rest.transaction.PastResource;
@@ -335,7 +336,8 @@ public final class RestServer implements AutoCloseable {
     }
 
     private void changeSets(ResourceRoutes routes, SessionResource session) {
-        var sets = new ChangeSetResource(services.changeSets(), changes, settings);
+        var sets = new ChangeSetResource(services.changeSets(), services.approvals(), changes, settings);
+        new ApprovalResource(services.approvals(), services.history(), sets).addTo(routes, session);
         String one = "/api/v1/change-sets/{id}";
         routes.add("/api/v1/change-sets", Map.of(GET, session.known(sets::list), POST, session.known(sets::create)));
         routes.add(

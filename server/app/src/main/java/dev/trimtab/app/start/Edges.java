@@ -6,6 +6,7 @@ import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.identity.Identities;
 import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.app.telemetry.Telemetry;
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -31,6 +32,7 @@ public record Edges(
         Events events,
         PickService picks,
         ChangeSets changeSets,
+        Approvals approvals,
         Workflows workflows,
         GitOps gitOps,
         Southbound southbound,

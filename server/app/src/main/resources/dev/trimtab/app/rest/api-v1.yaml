@@ -25,6 +25,7 @@ tags:
   - {name: rollouts, description: 'New versions of a deployment, wave by wave.'}
   - {name: git, description: 'Configuration as files, repositories, and who owns which value.'}
   - {name: telemetry, description: 'Measurements, metrics, and what monitoring systems ask.'}
+  - {name: approvals, description: Changes that need a second person.}
   - {name: loops, description: Programs that change settings inside guard rails.}
   - {name: models, description: The models that the server has loaded.}
   - {name: events, description: 'What happens, as it happens.'}
@@ -2184,6 +2185,110 @@ paths:
                       properties:
                         time: {type: string, format: date-time}
                         value: {type: number}
+  /api/v1/approvals:
+    get:
+      operationId: listApprovals
+      tags: [approvals]
+      summary: List the requests for approval that you have made or may read all of
+      responses:
+        <<: *read
+        '200':
+          description: The newest first.
+          content:
+            application/json:
+              schema:
+                title: Approvals
+                type: object
+                required: [approvals]
+                properties:
+                  approvals: {type: array, items: {$ref: '#/components/schemas/Approval'}}
+    post:
+      operationId: requestApproval
+      tags: [approvals]
+      summary: Ask for the approval of what a change set changes now
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: NewApproval
+              type: object
+              additionalProperties: false
+              required: [changeSet]
+              properties:
+                changeSet: {type: string}
+                comment: {type: string, maxLength: 1000, description: Why; the title when left out.}
+      responses:
+        <<: *read-one
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '201': &one-approval
+          description: The request, with its difference.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Approval'}}
+  /api/v1/approvals/{id}:
+    parameters: &approval
+      - {name: id, in: path, required: true, description: The request., schema: {type: string}}
+    get:
+      operationId: getApproval
+      tags: [approvals]
+      summary: Read a request with its difference
+      responses:
+        <<: *read-one
+        '200': *one-approval
+    delete:
+      operationId: withdrawApproval
+      tags: [approvals]
+      summary: Remove a request that is not committed
+      responses:
+        <<: *read-one
+        '204': {description: It is gone.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/approvals/{id}/approve:
+    parameters: *approval
+    post:
+      operationId: approveRequest
+      tags: [approvals]
+      summary: Approve somebody else's request
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-approval
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/approvals/{id}/reject:
+    parameters: *approval
+    post:
+      operationId: rejectRequest
+      tags: [approvals]
+      summary: Reject somebody else's request
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-approval
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/approvals/{id}/commit:
+    parameters: *approval
+    post:
+      operationId: commitApproved
+      tags: [approvals]
+      summary: Commit the change set of your request, with the request's comment
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+      responses:
+        <<: *change
+        '201': {$ref: '#/components/responses/Created'}
   /api/v1/loops:
     get:
       operationId: listLoops
@@ -3063,12 +3168,63 @@ components:
         created: {type: string, format: date-time}
         edited: {type: string, format: date-time}
         expires: {type: string, format: date-time, description: When it is removed unless it is edited.}
+        approval: {type: string, description: Its open request for approval; only in the list.}
     ChangeSet:
       type: object
       required: [id, title, operations, targets, created, edited, expires, changes]
       properties:
         <<: *change-set-summary
         changes: {type: array, items: {$ref: '#/components/schemas/PlannedChange'}}
+    ApprovalRule:
+      type: object
+      required: [name, groups]
+      properties:
+        name: {type: string}
+        groups: {type: array, description: A member of one of them has to approve., items: {type: string}}
+    ApprovalComment:
+      type: object
+      additionalProperties: false
+      properties:
+        comment: {type: string, maxLength: 1000}
+    Approval:
+      type: object
+      required: [id, status, author, byPerson, comment, created, expires, mayDecide, mayWithdraw, targets, rules, decisions]
+      properties:
+        id: {type: string}
+        status: {type: string, enum: [waiting, approved, rejected, outdated, expired, committed], description: It is outdated when its change set was edited or discarded.}
+        author: {type: string}
+        byPerson: {type: boolean, description: 'False for a service account, a workflow or Git. Then two people have to approve.'}
+        comment: {type: string}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+        mayDecide: {type: boolean, description: Whether you may approve or reject it now.}
+        mayWithdraw: {type: boolean}
+        changeSet: {type: string, description: 'Left out for workflows and Git, which send the change again by themselves.'}
+        targets: {type: array, items: {type: string}}
+        rules: {type: array, items: {$ref: '#/components/schemas/ApprovalRule'}}
+        decisions:
+          type: array
+          items:
+            title: ApprovalDecision
+            type: object
+            required: [by, approves, time, comment]
+            properties:
+              by: {type: string}
+              approves: {type: boolean}
+              time: {type: string, format: date-time}
+              comment: {type: string}
+        changes:
+          type: array
+          description: The difference; only where one request is read.
+          items:
+            title: ApprovalChange
+            type: object
+            required: [target]
+            properties:
+              target: {type: string}
+              edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}}
+              migrated: {$ref: '#/components/schemas/ApiMigrated'}
+        transaction: {type: integer, format: int64, description: That it became; only where one request is read.}
     PlannedChange:
       type: object
       required: [number, operation, target, path]
@@ -3084,6 +3240,7 @@ components:
       type: object
       required: [edits, violations, conflicts, valid]
       properties:
+        approvalRules: {type: array, description: The rules that want a second person for it; left out where none does., items: {$ref: '#/components/schemas/ApprovalRule'}}
         edits:
           type: array
           description: What would change, as in a transaction; what is typed several times is there once.

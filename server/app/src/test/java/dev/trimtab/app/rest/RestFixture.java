@@ -20,6 +20,7 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.app.telemetry.Instruments;
 import dev.trimtab.app.telemetry.Telemetry;
 import dev.trimtab.app.telemetry.TelemetrySettings;
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -186,6 +187,8 @@ final class RestFixture implements AutoCloseable {
                 new Events(store, history, reads, targets, models, changeSets, EVENT_READERS_MAX),
                 new PickService(Plugins.NONE),
                 changeSets,
+                new Approvals(
+                        new Approvals.Services(store, targets, models, authorizer, transactions, changeSets, clock)),
                 workflows,
                 GitOps.of(new GitOps.Parts(
                         store,

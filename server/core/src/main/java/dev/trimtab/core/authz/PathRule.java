@@ -61,6 +61,11 @@ public record PathRule(Effect effect, Path path) {
 
     /** Whether some node that {@code node} can stand for, or one below it, may be this rule's node or lie below it. */
     boolean touches(Path node) {
+        return touches(path, node);
+    }
+
+    /** The same for a rule's path alone. */
+    public static boolean touches(Path path, Path node) {
         List<PathElement> mine = path.elements();
         List<PathElement> theirs = node.elements();
         for (int i = 0; i < Math.min(mine.size(), theirs.size()); i++) {

@@ -60,7 +60,7 @@ public record Candidate(
             return ground.base();
         }
 
-        TargetChange change() {
+        public TargetChange change() {
             return new TargetChange(
                     tree().served().model().id(), base().revision().next(), edits, migrated);
         }

@@ -2,11 +2,17 @@ package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -39,5 +45,19 @@ public interface WriteCheck {
             Command command,
             Map<TargetId, Candidate.Part> parts,
             @Nullable NormalizedNode system,
-            Instant time) {}
+            Instant time) {
+        /** The targets that it changes or names. */
+        public SortedSet<TargetId> named() {
+            SortedSet<TargetId> named = new TreeSet<>(parts.keySet());
+            command.operations().forEach(operation -> named.add(operation.target()));
+            return named;
+        }
+
+        /** The model that a target has after it. */
+        public Optional<LoadedModel> model(TargetId target, Targets targets) {
+            return Optional.ofNullable(parts.get(target))
+                    .map(part -> part.tree().served().model())
+                    .or(() -> targets.find(target).map(TargetView::model));
+        }
+    }
 }

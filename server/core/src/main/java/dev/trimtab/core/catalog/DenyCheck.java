@@ -161,7 +161,7 @@ public final class DenyCheck {
     }
 
     /** The nodes that a rule's path names: rules have no modules, and are compared with keys in canonical form. */
-    private static Stream<SchemaNode> matches(SchemaNode node, List<PathElement> path) {
+    public static Stream<SchemaNode> matches(SchemaNode node, List<PathElement> path) {
         if (path.isEmpty()) {
             return Stream.of(node);
         }

@@ -14,6 +14,7 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
@@ -52,7 +53,7 @@ public final class ChangeSets {
     /** Most bytes of all change sets of one principal: a small part of what the store has room for, so that others can go on. */
     public static final int BYTES_TOGETHER_MAX = 4_000_000;
 
-    private static final int TITLE_CHARS_MAX = 200;
+    public static final int TITLE_CHARS_MAX = 200;
     private static final int ID_BYTES = 6;
     /** How often something is done anew because another request was faster. */
     private static final int ATTEMPTS = 20;
@@ -86,6 +87,11 @@ public final class ChangeSets {
     /** The ids of all, each with a version that changes with every edit. */
     public Map<String, Long> versions(Principal owner) {
         return drafts.versions(owner.subject(), clock.instant());
+    }
+
+    /** The record of somebody's own change set. Its version changes with every edit. */
+    public Optional<StoredRecord> stored(String owner, String id) {
+        return drafts.find(owner, id, clock.instant()).map(Draft::record);
     }
 
     public Optional<ChangeSet> find(Principal owner, String id) {

@@ -10,7 +10,7 @@ public final class ConflictsException extends FailureException {
 
     private final transient List<Conflict> conflicts;
 
-    ConflictsException(List<Conflict> conflicts) {
+    public ConflictsException(List<Conflict> conflicts) {
         super(new Failure.FailedPrecondition(
                 "others have changed what this change set changes: " + conflicts.size()
                         + (conflicts.size() == 1 ? " place" : " places")

@@ -11,11 +11,9 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -75,7 +73,7 @@ final class GuardRails implements WriteCheck {
         Candidate.Part system = write.parts().get(TargetId.SYSTEM);
         if (system != null) {
             LoopValidation.check(
-                    loops, section.in(system.tip().getRootNode().dataAfter()), target -> model(write, target));
+                    loops, section.in(system.tip().getRootNode().dataAfter()), target -> write.model(target, targets));
         }
         List<RecordChange> holds = new ArrayList<>();
         for (Loop loop : loops.values()) {
@@ -86,12 +84,6 @@ final class GuardRails implements WriteCheck {
             });
         }
         return holds;
-    }
-
-    private Optional<LoadedModel> model(Write write, TargetId target) {
-        return Optional.ofNullable(write.parts().get(target))
-                .map(part -> part.tree().served().model())
-                .or(() -> targets.find(target).map(TargetView::model));
     }
 
     /** To commit the loop's own proposal is to agree with it. */

@@ -131,6 +131,16 @@ public sealed interface Failure {
         }
     }
 
+    /**
+     * A second person has to approve the change. Nothing is changed.
+     *
+     * @param targets those in which it changes what a rule protects
+     * @param request the one that waits for approvers; empty if none does
+     * @param retryAfter when a program should send the change again, while its request waits
+     */
+    record ApprovalRequired(String message, List<TargetId> targets, String request, Duration retryAfter)
+            implements Failure {}
+
     /** A bound of the server is reached. */
     record Throttled(String message, Duration retryAfter) implements Failure {}
 

@@ -7,34 +7,24 @@ import dev.trimtab.app.gitops.files.Values;
 import dev.trimtab.app.gitops.settings.Place;
 import dev.trimtab.app.gitops.settings.Repositories;
 import dev.trimtab.app.gitops.settings.RepositorySettings;
-import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.candidate.Guesses;
 import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.Canonicalization;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.Mask;
-import dev.trimtab.engine.json.ValueReader;
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Annotations;
-import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,9 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Refuses writes to what Git owns, or has them proposed. It also refuses settings of repositories that cannot work. */
 public final class AuthorityCheck implements WriteCheck {
@@ -90,7 +78,7 @@ public final class AuthorityCheck implements WriteCheck {
         List<Failure.FailedPrecondition.Place> locked = new ArrayList<>();
         Set<Optional<RepositorySettings>> proposable = new HashSet<>();
         List<Overrides.Entry> overrides = authorities.overrides().active();
-        for (TargetId target : named(write)) {
+        for (TargetId target : write.named()) {
             var authority = new Authority(target, repositories, overrides);
             List<Path> places = authority.repository().isEmpty() ? List.of() : places(write, target, authority);
             places.stream()
@@ -123,12 +111,6 @@ public final class AuthorityCheck implements WriteCheck {
                 || Canonicalization.isBy(command.principal());
     }
 
-    private static Set<TargetId> named(Write write) {
-        Set<TargetId> named = new TreeSet<>(write.parts().keySet());
-        write.command().operations().forEach(operation -> named.add(operation.target()));
-        return named;
-    }
-
     private void refuse(
             Write write,
             List<Failure.FailedPrecondition.Place> locked,
@@ -145,7 +127,7 @@ public final class AuthorityCheck implements WriteCheck {
         }
         String file = repository.file(
                 first.target(),
-                Layout.file(model(write, first.target()).orElseThrow().root(), first.path()));
+                Layout.file(write.model(first.target(), targets).orElseThrow().root(), first.path()));
         boolean proposes = Objects.requireNonNull(repository.follow()).proposes();
         throw new Failure.FailedPrecondition(
                         what + ": change " + file + " on the branch " + repository.branch() + " of " + repository.url()
@@ -170,19 +152,13 @@ public final class AuthorityCheck implements WriteCheck {
         return new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places).asException();
     }
 
-    private Optional<LoadedModel> model(Write write, TargetId target) {
-        return Optional.ofNullable(write.parts().get(target))
-                .map(part -> part.tree().served().model())
-                .or(() -> targets.find(target).map(TargetView::model));
-    }
-
     /** The topmost changed nodes of each owner. */
     private List<Path> places(Write write, TargetId target, Authority authority) {
-        LoadedModel model = model(write, target).orElse(null);
+        LoadedModel model = write.model(target, targets).orElse(null);
         if (model == null) {
             return List.of();
         }
-        List<Path> places = new ArrayList<>(guesses(write.command(), target, model));
+        List<Path> places = new ArrayList<>(Guesses.of(authorizer, write.command(), target, model));
         Candidate.Part part = write.parts().get(target);
         var merge = new Merge(place -> {
             places.add(place.path());
@@ -213,39 +189,13 @@ public final class AuthorityCheck implements WriteCheck {
         return json == null ? null : Values.normal(schema, Values.parse(json));
     }
 
-    /** What the writer cannot read counts as changed. Otherwise a write that passes would confirm a guess, and cost nothing. */
-    private List<Path> guesses(Command command, TargetId target, LoadedModel model) {
-        PolicyDecision reader = authorizer.decide(command.principal(), Action.READ, target);
-        Visibility visibility = authorizer.visibility(reader, command.principal(), target, model.root());
-        List<Path> guesses = new ArrayList<>();
-        for (Operation operation : command.operations()) {
-            Value value = operation.value();
-            if (value == null || !operation.target().equals(target) || visibility.equals(Visibility.ALL)) {
-                continue;
-            }
-            Instance at = PathResolver.resolve(model, operation.path());
-            NormalizedNode node = at.schema().hasSecrets()
-                    ? ValueReader.readAnnotated(model, at, value).node()
-                    : null;
-            if (!reader.allows(at.path())) {
-                guesses.add(at.path());
-            } else if (node != null) {
-                SecretLeaves.in(at, node).stream()
-                        .filter(secret -> !Mask.isIn(secret.node())
-                                && !visibility.reveals(secret.instance().path()))
-                        .forEach(secret -> guesses.add(secret.instance().path()));
-            }
-        }
-        return guesses;
-    }
-
     private void checkSettings(Write write) {
         Candidate.Part system = write.parts().get(TargetId.SYSTEM);
         if (system != null
                 && system.edits().stream().anyMatch(edit -> new Place(Repositories.PATH).touches(edit.path()))) {
             List<Violation> violations = authorities
                     .repositories(system.tip().getRootNode().dataAfter())
-                    .violations(target -> model(write, target));
+                    .violations(target -> write.model(target, targets));
             if (!violations.isEmpty()) {
                 throw new MistakesException(
                         List.of(new Mistake(0, TargetId.SYSTEM, new Failure.Invalid(TargetId.SYSTEM, violations))));

@@ -125,6 +125,10 @@ final class CommitImport {
             } catch (MistakesException e) {
                 refused(plan, e.mistakes());
             } catch (FailureException e) {
+                if (e.failure() instanceof Failure.ApprovalRequired required) {
+                    leaveOut(plan, required);
+                    continue;
+                }
                 if (!(e.failure() instanceof Failure.Malformed)) {
                     throw e;
                 }
@@ -138,6 +142,15 @@ final class CommitImport {
                 fault(largest, e.failure().message());
             }
         }
+    }
+
+    /** They are tried again at each poll. A target that is only removed has no operation of its own. */
+    private void leaveOut(Plan plan, Failure.ApprovalRequired required) {
+        Set<TargetId> writers =
+                plan.operations().stream().map(Operation::target).collect(Collectors.toSet());
+        List<TargetId> named =
+                required.targets().stream().filter(writers::contains).toList();
+        (named.isEmpty() ? writers : named).forEach(target -> fault(target, required.message()));
     }
 
     private static String cut(String text, int max) {

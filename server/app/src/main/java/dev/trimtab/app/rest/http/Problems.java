@@ -80,6 +80,10 @@ public final class Problems {
                 Problem.of(409, "proposed", "The change waits for a reviewer", detail)
                         .with("loop", loop)
                         .with("change-set", changeSet);
+            case Failure.ApprovalRequired required -> {
+                Problem problem = Problem.of(409, "approval-required", "A second person has to approve", detail);
+                yield required.request().isEmpty() ? problem : problem.with("approval", required.request());
+            }
             case Failure.Refused refused -> {
                 Problem problem = Problem.of(502, "refused", "A backend refused the change", detail)
                         .with("target", refused.target().value())

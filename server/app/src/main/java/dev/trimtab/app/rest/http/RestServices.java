@@ -8,6 +8,7 @@ import dev.trimtab.app.oidc.SignIns;
 import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.telemetry.Telemetry;
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -37,6 +38,7 @@ public record RestServices(
         Events events,
         PickService picks,
         ChangeSets changeSets,
+        Approvals approvals,
         Workflows workflows,
         GitOps gitOps,
         Models models,
@@ -60,6 +62,7 @@ public record RestServices(
                 core.events(),
                 core.picks(),
                 core.changeSets(),
+                core.approvals(),
                 core.workflows(),
                 core.gitOps(),
                 core.models(),

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * How a change is to be made, as its headers and its query say.
  *
  * @param patience how long to wait for the backends; empty for not at all
+ * @param requestsApproval whether a change that needs a second person becomes a request for approval
  * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
  * @param abandoned whether the client has left, so that nobody waits for the answer
  */
@@ -19,6 +20,7 @@ public record WriteOptions(
         String comment,
         String idempotencyKey,
         boolean dryRun,
+        boolean requestsApproval,
         Optional<Duration> patience,
         boolean undoIfRefused,
         BooleanSupplier abandoned) {
@@ -46,6 +48,7 @@ public record WriteOptions(
                 comment == null ? header(ctx, "Trimtab-Comment") : comment,
                 header(ctx, "Idempotency-Key"),
                 query.truth("dry-run", false),
+                preferences(header(ctx, "Prefer")).anyMatch("request-approval"::equalsIgnoreCase),
                 undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
                 undoes,
                 ClientPresence.of(ctx)::hasEnded);
@@ -56,10 +59,14 @@ public record WriteOptions(
         return value == null ? "" : value;
     }
 
+    private static Stream<String> preferences(String prefer) {
+        return Stream.of(prefer.split("[,;]", -1)).map(String::strip);
+    }
+
     /** RFC 7240: a preference that is not understood is left alone. */
     private static Optional<Duration> wait(String prefer, RestSettings settings) {
-        for (String preference : prefer.split("[,;]", -1)) {
-            String[] parts = preference.strip().split("=", 2);
+        for (String preference : preferences(prefer).toList()) {
+            String[] parts = preference.split("=", 2);
             if (parts[0].strip().equalsIgnoreCase("wait")) {
                 String seconds = parts.length == 2 ? parts[1].replace("\"", "").strip() : "";
                 Duration wait = seconds.matches("\\d{1,9}")
@@ -72,14 +79,15 @@ public record WriteOptions(
     }
 
     public WriteOptions forDryRun() {
-        return new WriteOptions(comment, idempotencyKey, true, patience, undoIfRefused, abandoned);
+        return new WriteOptions(comment, idempotencyKey, true, requestsApproval, patience, undoIfRefused, abandoned);
     }
 
     public WriteOptions waiting(Duration duration) {
-        return new WriteOptions(comment, idempotencyKey, dryRun, Optional.of(duration), undoIfRefused, abandoned);
+        return new WriteOptions(
+                comment, idempotencyKey, dryRun, requestsApproval, Optional.of(duration), undoIfRefused, abandoned);
     }
 
     public WriteOptions commented(String text) {
-        return new WriteOptions(text, idempotencyKey, dryRun, patience, undoIfRefused, abandoned);
+        return new WriteOptions(text, idempotencyKey, dryRun, requestsApproval, patience, undoIfRefused, abandoned);
     }
 }

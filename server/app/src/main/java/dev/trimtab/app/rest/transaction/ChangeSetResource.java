@@ -12,6 +12,7 @@ import dev.trimtab.app.rest.http.RequestAudit;
 import dev.trimtab.app.rest.http.RestSettings;
 import dev.trimtab.app.rest.http.WriteOptions;
 import dev.trimtab.app.rest.node.ModelRequest;
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -23,18 +24,22 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import io.javalin.http.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Drafts of whoever asks: {@code /api/v1/change-sets}. */
 public final class ChangeSetResource {
     private final ChangeSets sets;
+    private final Approvals approvals;
     private final Changes changes;
     private final RestSettings settings;
 
-    public ChangeSetResource(ChangeSets sets, Changes changes, RestSettings settings) {
+    public ChangeSetResource(ChangeSets sets, Approvals approvals, Changes changes, RestSettings settings) {
         this.sets = sets;
+        this.approvals = approvals;
         this.changes = changes;
         this.settings = settings;
     }
@@ -43,7 +48,11 @@ public final class ChangeSetResource {
         Query.of(ctx, Set.of());
         var body = Json.object();
         var all = body.putArray("changeSets");
-        sets.all(principal).forEach(set -> all.add(ChangeSetJson.summary(set)));
+        Map<String, String> requests = approvals.ofChangeSets(principal);
+        for (ChangeSet set : sets.all(principal)) {
+            ObjectNode summary = ChangeSetJson.summary(set);
+            all.add(requests.containsKey(set.id()) ? summary.put("approval", requests.get(set.id())) : summary);
+        }
         answer(ctx, body);
     }
 
@@ -117,29 +126,43 @@ public final class ChangeSetResource {
         ObjectNode body = ChangeSetJson.review(review);
         if (review.mistakes().isEmpty()) {
             changes.addPreviews(principal, review.preview().changes(), body);
+            Map<String, Set<String>> needs = approvals.needs(principal, review.set());
+            if (!needs.isEmpty()) {
+                body.set("approvalRules", ApprovalResource.rules(needs));
+            }
         }
         answer(ctx, body);
     }
 
     public void commit(Context ctx, Principal principal) {
+        commit(ctx, principal, id(ctx), "");
+    }
+
+    /** @param usualComment where the request has none; if it is empty too, the title is taken */
+    void commit(Context ctx, Principal principal, String id, String usualComment) {
         Query query = Query.of(ctx, WriteOptions.parametersAnd("force"));
         WriteOptions options = WriteOptions.of(ctx, query, settings);
         String comment = text(ctx, "comment");
         var commit = new ChangeSets.Commit(
-                comment.isEmpty() ? options.comment() : comment,
+                Stream.of(comment, options.comment())
+                        .filter(one -> !one.isEmpty())
+                        .findFirst()
+                        .orElse(usualComment),
                 options.idempotencyKey(),
                 options.dryRun(),
                 query.truth("force", false),
                 options.abandoned());
-        CommitResult result =
-                commit(principal, id(ctx), commit, made -> changes.undoneIfRefused(principal, made, options));
+        CommitResult result = explaining(() -> Changes.orRequest(
+                options,
+                () -> sets.commit(principal, id, commit, made -> changes.undoneIfRefused(principal, made, options)),
+                () -> approvals.request(principal, id, commit.comment())));
         changes.answerWithTransaction(ctx, principal, result, options);
     }
 
-    private CommitResult commit(
-            Principal principal, String id, ChangeSets.Commit commit, UnaryOperator<CommitResult> confirm) {
+    /** Answers conflicts and mistakes with all of their places. */
+    static <T> T explaining(Supplier<T> work) {
         try {
-            return sets.commit(principal, id, commit, confirm);
+            return work.get();
         } catch (ConflictsException e) {
             throw new ProblemException(Problem.of(
                             409,

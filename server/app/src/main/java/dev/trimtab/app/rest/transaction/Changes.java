@@ -8,6 +8,7 @@ import dev.trimtab.app.rest.http.ProblemException;
 import dev.trimtab.app.rest.http.Problems;
 import dev.trimtab.app.rest.http.RestServices;
 import dev.trimtab.app.rest.http.WriteOptions;
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -17,6 +18,8 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.southbound.BackendPreview;
 import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
@@ -26,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Hands a decoded change to the transaction service, waits for backends where that was asked for, and answers. */
 public final class Changes {
@@ -52,9 +56,25 @@ public final class Changes {
 
     /** The commit's result; the answer's status is set to 200 and may be replaced before {@link #answer}. */
     public CommitResult commit(Request request) {
-        CommitResult result = services.transactions()
-                .commit(request.command(), request.options().abandoned());
+        CommitResult result = orRequest(
+                request.options(),
+                () -> services.transactions()
+                        .commit(request.command(), request.options().abandoned()),
+                () -> services.approvals().request(request.command()));
         return undoneIfRefused(request.principal(), result, request.options());
+    }
+
+    /** Commits. If a second person is missing and the options say so, it asks for one, and the refusal names that request. */
+    static CommitResult orRequest(
+            WriteOptions options, Supplier<CommitResult> commit, Supplier<Approvals.View> request) {
+        try {
+            return commit.get();
+        } catch (FailureException e) {
+            if (options.requestsApproval() && e.failure() instanceof Failure.ApprovalRequired) {
+                throw Approvals.waiting(request.get().request()).asException();
+            }
+            throw e;
+        }
     }
 
     /**
@@ -104,7 +124,10 @@ public final class Changes {
     CommitResult rollBack(Principal principal, long index, WriteOptions options) {
         var request =
                 new RollbackCommand(principal, index, options.comment(), options.idempotencyKey(), options.dryRun());
-        CommitResult result = services.transactions().rollBack(request, options.abandoned());
+        CommitResult result = orRequest(
+                options,
+                () -> services.transactions().rollBack(request, options.abandoned()),
+                () -> services.approvals().request(services.transactions().undoing(request)));
         return undoneIfRefused(principal, result, options);
     }
 

@@ -1,0 +1,46 @@
+import { inject, Injectable } from '@angular/core';
+import type { components } from '@api';
+import { Committed } from './change-sets';
+import { Http } from './http';
+import { url } from './url';
+
+export type Approval = components['schemas']['Approval'];
+
+/** Changes that wait for a second person. */
+@Injectable({ providedIn: 'root' })
+export class Approvals {
+  private readonly http = inject(Http);
+
+  async list(signal?: AbortSignal): Promise<Approval[]> {
+    return (await this.http.get(url('/api/v1/approvals'), undefined, signal)).approvals;
+  }
+
+  get(id: string, signal?: AbortSignal): Promise<Approval> {
+    return this.http.get(url('/api/v1/approvals/{id}', { id }), undefined, signal);
+  }
+
+  request(changeSet: string, comment: string): Promise<Approval> {
+    return this.http.post(url('/api/v1/approvals'), { changeSet, comment });
+  }
+
+  approve(id: string, comment: string): Promise<Approval> {
+    return this.http.post(url('/api/v1/approvals/{id}/approve', { id }), { comment });
+  }
+
+  reject(id: string, comment: string): Promise<Approval> {
+    return this.http.post(url('/api/v1/approvals/{id}/reject', { id }), { comment });
+  }
+
+  commit(id: string): Promise<Committed> {
+    return this.http.post(url('/api/v1/approvals/{id}/commit', { id }));
+  }
+
+  async withdraw(id: string): Promise<void> {
+    await this.http.send('DELETE', url('/api/v1/approvals/{id}', { id }));
+  }
+}
+
+/** Who has to approve, in words. */
+export function approvers(rules: Approval['rules']): string {
+  return rules.map(({ name, groups }) => `somebody of ${groups.join(' or ')} (rule ${name})`).join(' and ');
+}

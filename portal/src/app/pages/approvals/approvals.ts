@@ -1,0 +1,69 @@
+import { Component, inject, resource } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { Approvals } from '../../api/approvals';
+import { Ago } from '../../ui/ago';
+import { Empty } from '../../ui/empty';
+import { latest } from '../../ui/latest';
+import { Pill } from '../../ui/pill';
+import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
+import { STATUS } from './words';
+
+/** The changes that need a second person. */
+@Component({
+  selector: 'tt-approvals',
+  imports: [Ago, Empty, Pill, ProblemNote, RouterLink],
+  template: `
+    <h1>Approvals</h1>
+    <p class="soft">Changes that need a second person.</p>
+    @if (all.error(); as error) {
+      <tt-problem [error]="error" canRetry (retry)="all.reload()" />
+    } @else if (shown(); as requests) {
+      <div class="card tight">
+        @if (requests.length) {
+          <table class="table folds">
+            <thead>
+              <tr>
+                <th>Change</th>
+                <th>Status</th>
+                <th>Author</th>
+                <th>Targets</th>
+                <th>Requested</th>
+              </tr>
+            </thead>
+            <tbody>
+              @for (one of requests; track one.id) {
+                <tr>
+                  <td>
+                    <a [routerLink]="['/approvals', one.id]">{{ one.comment || 'Request ' + one.id }}</a>
+                  </td>
+                  <td data-label="Status">
+                    <tt-pill [tone]="words[one.status].tone">{{
+                      one.status === 'waiting' && one.mayDecide ? 'waiting for you' : one.status
+                    }}</tt-pill>
+                  </td>
+                  <td data-label="Author">{{ one.author }}</td>
+                  <td data-label="Targets">{{ one.targets.join(', ') }}</td>
+                  <td data-label="Requested"><tt-ago [time]="one.created" /></td>
+                </tr>
+              }
+            </tbody>
+          </table>
+        } @else {
+          <tt-empty title="No requests">Which changes need a second person is in the server's settings, under Approval rules.</tt-empty>
+        }
+      </div>
+    }
+  `,
+  styles: '.card, tt-problem { margin-top: 16px; } td { overflow-wrap: anywhere; }',
+})
+export class ApprovalsPage {
+  private readonly api = inject(Approvals);
+  protected readonly words = STATUS;
+  protected readonly all = resource({ loader: ({ abortSignal }) => this.api.list(abortSignal) });
+  protected readonly shown = latest(this.all);
+
+  constructor() {
+    refresh(() => this.all.reload());
+  }
+}

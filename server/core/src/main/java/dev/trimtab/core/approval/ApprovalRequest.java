@@ -1,0 +1,117 @@
+package dev.trimtab.core.approval;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Somebody's request to have one difference approved. Its members are stored as JSON under these names.
+ *
+ * @param isByPerson false for a service account, a workflow or Git. It is not known who is behind those, so two people have to approve.
+ * @param digest of the {@link Difference}; never shown
+ * @param hasGuesses whether the author cannot read all that it writes
+ * @param needs the rules that it falls under, each with its approver groups
+ * @param draft null if the author sends the change again by itself
+ * @param committed when the change was made; null before that
+ */
+public record ApprovalRequest(
+        String id,
+        String author,
+        boolean isByPerson,
+        String comment,
+        Instant created,
+        String digest,
+        boolean hasGuesses,
+        List<String> targets,
+        SortedMap<String, Set<String>> needs,
+        @Nullable Draft draft,
+        List<Decision> decisions,
+        @Nullable Instant committed) {
+    /** How long after it was made it can be approved and committed. */
+    public static final Duration LIFETIME = Duration.ofDays(7);
+
+    public enum Status {
+        WAITING,
+        APPROVED,
+        REJECTED,
+        /** Its change set was edited or discarded. */
+        OUTDATED,
+        EXPIRED,
+        COMMITTED;
+
+        public boolean isOpen() {
+            return this == WAITING || this == APPROVED;
+        }
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * The change set that makes the difference.
+     *
+     * @param version of its record at the time of the request; 0 for a loop's proposal, which nobody can edit
+     * @param isTemporary whether it was made only for the request
+     */
+    public record Draft(String id, long version, boolean isTemporary) {}
+
+    /**
+     * One person's approval or rejection.
+     *
+     * @param groups the approver groups that the person was in
+     */
+    public record Decision(String by, boolean approves, Instant time, String comment, Set<String> groups) {}
+
+    public Instant expires() {
+        return created.plus(LIFETIME);
+    }
+
+    /** The rules for which no member of their groups has approved. */
+    public List<String> missing() {
+        return missing(needs);
+    }
+
+    private List<String> missing(Map<String, Set<String>> rules) {
+        return rules.entrySet().stream()
+                .filter(rule -> decisions.stream()
+                        .noneMatch(one -> one.approves() && !Collections.disjoint(one.groups(), rule.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether its approvals are enough for these rules. */
+    boolean satisfies(Map<String, Set<String>> rules) {
+        long people = decisions.stream().filter(Decision::approves).count() + (isByPerson ? 1 : 0);
+        return people >= 2 && missing(rules).isEmpty();
+    }
+
+    Optional<Decision> rejection() {
+        return decisions.stream().filter(decision -> !decision.approves()).findFirst();
+    }
+
+    /** A person's decision replaces their earlier one. */
+    ApprovalRequest with(Decision decision) {
+        List<Decision> all = new ArrayList<>(decisions);
+        all.removeIf(earlier -> earlier.by().equals(decision.by()));
+        all.add(decision);
+        return with(all, committed);
+    }
+
+    ApprovalRequest committedAt(Instant time) {
+        return with(decisions, time);
+    }
+
+    private ApprovalRequest with(List<Decision> all, @Nullable Instant time) {
+        return new ApprovalRequest(
+                id, author, isByPerson, comment, created, digest, hasGuesses, targets, needs, draft, all, time);
+    }
+}

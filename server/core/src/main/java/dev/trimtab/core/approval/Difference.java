@@ -1,0 +1,100 @@
+package dev.trimtab.core.approval;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.candidate.Guesses;
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * What a valid command changes, with nothing hidden.
+ *
+ * @param guesses what it writes and its author cannot read
+ */
+record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<TargetId, List<Path>> guesses) {
+
+    static Difference of(WriteCheck.Write write, Targets targets, Authorizer authorizer) {
+        SortedMap<TargetId, TargetChange> changes = new TreeMap<>();
+        write.parts().forEach((target, part) -> changes.put(target, part.change()));
+        SortedMap<TargetId, List<Path>> guesses = new TreeMap<>();
+        for (TargetId target : write.named()) {
+            write.model(target, targets)
+                    .map(model -> Guesses.of(authorizer, write.command(), target, model))
+                    .filter(paths -> !paths.isEmpty())
+                    .ifPresent(paths -> guesses.put(target, paths));
+        }
+        return new Difference(changes, guesses);
+    }
+
+    /** The same with its edits in an order that does not depend on the order of the operations. */
+    Difference sorted(WriteCheck.Write write) {
+        SortedMap<TargetId, TargetChange> sorted = new TreeMap<>();
+        write.parts()
+                .forEach((target, part) -> sorted.put(
+                        target, sorted(part.change(), part.tree().served().model())));
+        return new Difference(sorted, guesses);
+    }
+
+    SortedSet<TargetId> targets() {
+        SortedSet<TargetId> all = new TreeSet<>(changes.keySet());
+        all.addAll(guesses.keySet());
+        return all;
+    }
+
+    boolean isAt(ApprovalRule rule, TargetId target) {
+        TargetChange change = changes.get(target);
+        return (change != null && rule.concerns(target, change))
+                || guesses.getOrDefault(target, List.of()).stream().anyMatch(path -> rule.concerns(target, path));
+    }
+
+    /** Equal for the same values before and after, whatever else has changed. It is never shown: secrets are in it. */
+    String digest() {
+        Hasher hasher = Hashing.sha256().newHasher();
+        Consumer<String> add = text -> hasher.putInt(text.length()).putUnencodedChars(text);
+        changes.forEach((target, change) -> {
+            add.accept("target " + target + " " + change.model());
+            change.migrated().ifPresent(migrated -> add.accept("from " + migrated.from() + " " + migrated.config()));
+            for (Edit edit : change.edits()) {
+                add.accept(edit.path().toString());
+                add.accept(Objects.requireNonNullElse(edit.before(), ""));
+                add.accept(edit instanceof Edit.Put put ? put.json() : "");
+            }
+        });
+        guesses.forEach((target, paths) ->
+                paths.stream().map(Path::toString).sorted().forEach(path -> add.accept("guess " + target + path)));
+        return hasher.hash().toString();
+    }
+
+    /** Sorts edits by their paths. Those of the entries of a list in the user's order keep their order, which is part of the change. */
+    private static TargetChange sorted(TargetChange change, LoadedModel model) {
+        var keys = new IdentityHashMap<Edit, String>();
+        change.edits()
+                .forEach(edit ->
+                        keys.put(edit, (edit instanceof Edit.Put ? "put " : "delete ") + sortKey(edit.path(), model)));
+        List<Edit> edits =
+                change.edits().stream().sorted(Comparator.comparing(keys::get)).toList();
+        return new TargetChange(change.model(), change.revision(), edits, change.migrated());
+    }
+
+    private static String sortKey(Path path, LoadedModel model) {
+        return !path.isRoot() && PathResolver.logged(model, path).schema().orderedByUser()
+                ? path.parent().child(path.elements().getLast().name()).toString()
+                : path.toString();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.ValueReader;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.SecretLeaves;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.util.ArrayList;
+import java.util.List;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** What a writer cannot read counts as changed for a {@link WriteCheck}. Otherwise a write that passes would confirm a guess, and cost nothing. */
+public final class Guesses {
+    private Guesses() {}
+
+    /** The places of a target at which a valid command writes a value that its principal cannot compare. */
+    public static List<Path> of(Authorizer authorizer, Command command, TargetId target, LoadedModel model) {
+        PolicyDecision reader = authorizer.decide(command.principal(), Action.READ, target);
+        Visibility visibility = authorizer.visibility(reader, command.principal(), target, model.root());
+        List<Path> guesses = new ArrayList<>();
+        for (Operation operation : command.operations()) {
+            Value value = operation.value();
+            if (value == null || !operation.target().equals(target) || visibility.equals(Visibility.ALL)) {
+                continue;
+            }
+            Instance at = PathResolver.resolve(model, operation.path());
+            NormalizedNode node = at.schema().hasSecrets()
+                    ? ValueReader.readAnnotated(model, at, value).node()
+                    : null;
+            if (!reader.allows(at.path())) {
+                guesses.add(at.path());
+            } else if (node != null) {
+                SecretLeaves.in(at, node).stream()
+                        .filter(secret -> !Mask.isIn(secret.node())
+                                && !visibility.reveals(secret.instance().path()))
+                        .forEach(secret -> guesses.add(secret.instance().path()));
+            }
+        }
+        return guesses;
+    }
+}
