@@ -16,8 +16,15 @@ final class Operations {
             List.of("depth", "content", "defaults", "fields", "revision", "change-set", "if-none-match");
     private static final List<String> LIST_OPTIONS = List.of("limit", "cursor", "sort", "filter");
     private static final List<String> LIST_HEADERS = List.of("Link", "Trimtab-Count", "Trimtab-Cursor");
-    private static final List<String> WRITE_OPTIONS =
-            List.of("dry-run", "comment", "if-match", "idempotency-key", "prefer", "undo-if-refused", "if-none-match");
+    private static final List<String> WRITE_OPTIONS = List.of(
+            "dry-run",
+            "comment",
+            "if-match",
+            "idempotency-key",
+            "prefer",
+            "undo-if-refused",
+            "if-none-match",
+            "confirm-within");
 
     private final BodySchemas wholes;
     private final BodySchemas patches;

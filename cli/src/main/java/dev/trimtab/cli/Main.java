@@ -27,6 +27,7 @@ import dev.trimtab.cli.gitops.SealCommand;
 import dev.trimtab.cli.history.AuditCommand;
 import dev.trimtab.cli.history.BlameCommand;
 import dev.trimtab.cli.history.CompareCommand;
+import dev.trimtab.cli.history.PendingCommand;
 import dev.trimtab.cli.history.RollbackCommand;
 import dev.trimtab.cli.history.TransactionsCommand;
 import dev.trimtab.cli.history.WatchCommand;
@@ -165,6 +166,7 @@ public final class Main implements Callable<Integer> {
         commands.put("explain", () -> new ExplainCommand(terminal));
         commands.put("pick", () -> new PickCommand(terminal));
         commands.put("rollback", () -> new RollbackCommand(terminal));
+        commands.put("pending", () -> PendingCommand.of(terminal));
         commands.put("import", () -> new ImportCommand(terminal));
         commands.put("accounting", () -> new AccountingCommand(terminal));
         commands.put("drift", () -> new DriftCommand(terminal));

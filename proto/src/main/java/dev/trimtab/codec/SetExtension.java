@@ -14,8 +14,10 @@ import dev.trimtab.proto.v1.PreviewRequest;
 import dev.trimtab.proto.v1.PreviewResponse;
 import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
+import dev.trimtab.proto.v1.RevisionOptions;
 import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
+import dev.trimtab.proto.v1.TargetRevision;
 import dev.trimtab.proto.v1.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -137,6 +139,24 @@ public final class SetExtension {
     /** As {@link #reminder}, among the extensions of a GetResponse. */
     public static Optional<InspectResponse> inspectResponse(List<Extension> extensions) {
         return find(ExtensionNumber.EXTENSION_NUMBER_INSPECT_VALUE, extensions, InspectResponse.parser());
+    }
+
+    public static Extension of(RevisionOptions message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_REVISION_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetRequest or a SubscribeRequest. */
+    public static Optional<RevisionOptions> revisionOptions(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_REVISION_VALUE, extensions, RevisionOptions.parser());
+    }
+
+    public static Extension of(TargetRevision message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_REVISION_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetResponse or a SubscribeResponse. */
+    public static Optional<TargetRevision> revision(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_REVISION_VALUE, extensions, TargetRevision.parser());
     }
 
     private static Extension extension(int number, MessageLite message) {

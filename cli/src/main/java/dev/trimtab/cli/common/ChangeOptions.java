@@ -30,6 +30,13 @@ public final class ChangeOptions {
     private boolean undoIfRefused;
 
     @Option(
+            names = "--confirm-within",
+            paramLabel = "TIME",
+            converter = Seconds.class,
+            description = "undoes the change unless 'pending confirm' follows within this time, such as 90s or 10m")
+    private long confirmSeconds;
+
+    @Option(
             names = "--idempotency-key",
             paramLabel = "KEY",
             description = "the key of an earlier try: what that one has done is not done again")
@@ -58,6 +65,9 @@ public final class ChangeOptions {
         }
         String key = idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey;
         asked = asked.header("Idempotency-Key", key);
+        if (confirmSeconds > 0) {
+            asked = asked.query("confirm-within", Long.toString(confirmSeconds));
+        }
         if (undoIfRefused) {
             asked = asked.query("undo-if-refused", "true").longerBy(LONGEST_WAIT);
         }

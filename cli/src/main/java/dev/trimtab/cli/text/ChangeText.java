@@ -25,13 +25,24 @@ public final class ChangeText {
 
     /** {@code transaction 7 committed} and a line for each target. */
     public static List<String> committed(JsonNode change) {
-        if (!change.path("changed").asBoolean(true)) {
-            return withAllocated(List.of("nothing to change"), change);
-        }
         List<String> lines = new ArrayList<>();
-        lines.add("transaction " + Plain.of(change.path("transaction")) + " committed");
-        change.path("targets").forEach(target -> lines.add("  " + target(target)));
+        if (change.path("changed").asBoolean(true)) {
+            lines.add("transaction " + Plain.of(change.path("transaction")) + " committed");
+            change.path("targets").forEach(target -> lines.add("  " + target(target)));
+        } else {
+            lines.add("nothing to change");
+        }
+        JsonNode pending = change.path("pending-commit");
+        if (pending.isObject()) {
+            lines.add("it is undone at " + deadline(pending) + " unless you run: trimtab pending confirm "
+                    + Plain.of(pending.path("id")));
+        }
         return withAllocated(lines, change);
+    }
+
+    /** When a pending commit is undone, to the second. */
+    public static String deadline(JsonNode commit) {
+        return Plain.of(commit.path("deadline")).replaceFirst("\\.\\d+", "");
     }
 
     /** The lines, and then one for each leaf that was allocated a value or kept its own. */

@@ -219,6 +219,7 @@ final class Services implements AutoCloseable {
                 config.data(),
                 new PluginFolder.Services(core.models(), standby.plugins(), adapters, transactions, report)));
         Canonicalization.run(transactions, targets, say);
+        supervise(transactions.confirmedCommits().timer());
         core.southbound()
                 .onAdoption((target, present, operations) -> transactions.commit(new Command(
                         BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false)));

@@ -17,6 +17,7 @@ import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
@@ -93,6 +94,7 @@ final class Standby implements AutoCloseable {
         audit.controllers().forEach(this::supervise);
         retention.keepFor(Workflows.firstNeeded(store));
         retention.keepFor(audit::firstNeeded);
+        retention.keepFor(ConfirmedCommits.firstNeeded(store));
         supervise(retention.controller(RETENTION_POLL));
         supervise(Periodic.onEveryNode("disk-space", DISK_POLL, store::requireDiskSpace));
     }

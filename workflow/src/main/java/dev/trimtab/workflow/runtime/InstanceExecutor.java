@@ -11,6 +11,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
@@ -37,6 +38,9 @@ final class InstanceExecutor {
     private static final int COMMENT_MAX = 900;
     /** How long an instance lets others go first. */
     private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /** How often a step asks again for a target that a pending commit locks. */
+    private static final Duration LOCK_POLL = Duration.ofSeconds(1);
 
     private final WorkflowServices parts;
     private final Instances instances;

@@ -6,6 +6,7 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.Extension.ExtCase;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What each RPC makes of gNMI's extensions: a well-known one is done or refused, never passed over; a registered one that is not
@@ -25,21 +26,42 @@ final class Extensions {
         }
     }
 
-    /**
-     * Levels that a Get or Subscribe asks for, 0 for all of them; it knows depth alone, and leaves arbitration to Set.
-     *
-     * @param rpc for the refusal of the others
-     */
-    static int depth(List<Extension> extensions, String rpc) {
-        int depth = 0;
+    /** Get leaves arbitration to Set. */
+    static void checkGet(List<Extension> extensions) {
         for (Extension extension : extensions) {
             switch (extension.getExtCase()) {
-                case DEPTH -> depth = levels(extension.getDepth().getLevel());
-                case HISTORY, COMMIT, CONFIG_SUBSCRIPTION -> throw unsupported(extension, rpc);
-                case MASTER_ARBITRATION, REGISTERED_EXT, EXT_NOT_SET -> {}
+                case HISTORY, COMMIT, CONFIG_SUBSCRIPTION -> throw unsupported(extension, "Get");
+                case DEPTH, MASTER_ARBITRATION, REGISTERED_EXT, EXT_NOT_SET -> {}
             }
         }
-        return depth;
+    }
+
+    /** Subscribe does so too. */
+    static void checkSubscribe(List<Extension> extensions) {
+        for (Extension extension : extensions) {
+            switch (extension.getExtCase()) {
+                case COMMIT, CONFIG_SUBSCRIPTION -> throw unsupported(extension, "Subscribe");
+                case DEPTH, HISTORY, MASTER_ARBITRATION, REGISTERED_EXT, EXT_NOT_SET -> {}
+            }
+        }
+    }
+
+    /** Levels that a Get or Subscribe asks for, 0 for all of them. */
+    static int depth(List<Extension> extensions) {
+        return extensions.stream()
+                .filter(Extension::hasDepth)
+                .reduce((_, later) -> later)
+                .map(extension -> levels(extension.getDepth().getLevel()))
+                .orElse(0);
+    }
+
+    /** The extension of a kind that a request may have once. */
+    static Optional<Extension> one(List<Extension> extensions, ExtCase kind) {
+        return extensions.stream()
+                .filter(extension -> extension.getExtCase() == kind)
+                .reduce((_, _) -> {
+                    throw malformed("the " + name(kind) + " extension is there more than once");
+                });
     }
 
     /** More levels than an int counts are all levels. */
@@ -47,22 +69,19 @@ final class Extensions {
         return unsigned < 0 ? 0 : unsigned;
     }
 
-    /** A Set that was carried out without the arbitration or the way back that it asks for would do harm. */
     static void checkSet(List<Extension> extensions) {
         for (Extension extension : extensions) {
             switch (extension.getExtCase()) {
                 case DEPTH -> throw malformed("the depth extension is for Get and Subscribe");
-                case COMMIT -> throw commit(extension);
-                case HISTORY, CONFIG_SUBSCRIPTION, MASTER_ARBITRATION -> throw unsupported(extension, "Set");
-                case REGISTERED_EXT, EXT_NOT_SET -> {}
+                case HISTORY, CONFIG_SUBSCRIPTION -> throw unsupported(extension, "Set");
+                case COMMIT -> {
+                    if (extension.getCommit().getId().isEmpty()) {
+                        throw malformed("the commit extension has no id");
+                    }
+                }
+                case MASTER_ARBITRATION, REGISTERED_EXT, EXT_NOT_SET -> {}
             }
         }
-    }
-
-    private static RuntimeException commit(Extension extension) {
-        return extension.getCommit().getId().isEmpty()
-                ? malformed("the commit extension has no id")
-                : unsupported(extension, "Set");
     }
 
     static RuntimeException malformed(String message) {

@@ -1,6 +1,5 @@
 package dev.trimtab.app.gnmi;
 
-import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
@@ -13,14 +12,16 @@ import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.Path;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Get: all paths from one snapshot, one notification each, in the order of the request.
+ * Get: all paths of a target from one snapshot, one notification each, in the order of the request.
  *
  * <p>State has the time at which it was reported last. Without paths it reads the prefix; with neither, everything. Defaults in use are values like any other. A model without marks
  * for operational state answers {@code OPERATIONAL} as it does {@code STATE}.
@@ -41,24 +42,41 @@ final class GetCall {
 
     GetResponse answer(Principal principal, GetRequest request) {
         Requests.checkCount(request.getPathCount());
-        GnmiPrefix prefix = GnmiPrefix.decode(request.getPrefix());
+        RequestPaths paths = requests.paths(request.getPrefix());
         List<Path> asked = request.getPathCount() == 0 ? List.of(Path.getDefaultInstance()) : request.getPathList();
-        List<dev.trimtab.model.Path> absolute = new ArrayList<>(asked.size());
-        for (Path path : asked) {
-            absolute.add(prefix.resolve(path));
-        }
-        RequestTarget named = requests.target(prefix);
+        List<dev.trimtab.model.Path> absolute =
+                asked.stream().map(paths::resolve).toList();
+        Map<String, RequestTarget> named = new LinkedHashMap<>();
+        asked.forEach(path -> named.computeIfAbsent(paths.target(path), requests::target));
         ValueEncoding encoding = ValueEncoding.of(request.getEncoding(), request.getEncodingValue());
+        Extensions.checkGet(request.getExtensionList());
         var options = new JsonWriter.Options(
-                        encoding.strict(), true, content(request), Extensions.depth(request.getExtensionList(), "Get"))
+                        encoding.strict(), true, content(request), Extensions.depth(request.getExtensionList()))
                 .withAnnotations();
         Requests.checkModels(request.getUseModelsList());
-        VisibleTarget target = named.explain(() -> reads.read(principal, Action.READ, named.id()));
-        Instant time = options.content() == Content.STATE
-                ? target.view().reported().orElseGet(clock::instant)
-                : clock.instant();
-        var reading = new Reading(target, prefix, request.getPrefix(), encoding, options, Timestamps.nanos(time));
-        return answer(reading, asked, absolute);
+        Map<String, Reading> readings = new LinkedHashMap<>();
+        named.forEach((name, one) -> {
+            VisibleTarget target = one.explain(() -> reads.read(principal, Action.READ, one.id()));
+            readings.put(
+                    name,
+                    new Reading(
+                            target, paths.answer(name), request.getPrefix(), encoding, options, time(target, options)));
+        });
+        GetResponse.Builder answer =
+                answer(path -> Objects.requireNonNull(readings.get(paths.target(path))), asked, absolute);
+        if (RevisionMetadata.given().areWanted(request.getExtensionList())) {
+            readings.values()
+                    .forEach(reading -> answer.addExtension(
+                            RevisionMetadata.extension(reading.target().view().snapshot())));
+        }
+        return answer.build();
+    }
+
+    private long time(VisibleTarget target, JsonWriter.Options options) {
+        return Timestamps.nanos(
+                options.content() == Content.STATE
+                        ? target.view().reported().orElseGet(clock::instant)
+                        : clock.instant());
     }
 
     private static Content content(GetRequest request) {
@@ -71,14 +89,15 @@ final class GetCall {
     }
 
     /** Any path that fails fails the call; of several failures the one told is the most severe, then the first. */
-    private GetResponse answer(Reading reading, List<Path> asked, List<dev.trimtab.model.Path> absolute) {
+    private GetResponse.Builder answer(
+            Function<Path, Reading> readings, List<Path> asked, List<dev.trimtab.model.Path> absolute) {
         var answer = GetResponse.newBuilder();
         long bytes = 0;
         @Nullable FailureException worst = null;
         for (int i = 0; i < asked.size(); i++) {
             try {
                 requireRoom(bytes);
-                Notification next = reading.notification(asked.get(i), absolute.get(i));
+                Notification next = readings.apply(asked.get(i)).notification(asked.get(i), absolute.get(i));
                 bytes += next.getSerializedSize();
                 answer.addNotification(next);
             } catch (FailureException e) {
@@ -88,7 +107,7 @@ final class GetCall {
         if (worst != null) {
             throw worst;
         }
-        return answer.build();
+        return answer;
     }
 
     /** The whole answer is in memory, and each path can ask for the whole configuration. */

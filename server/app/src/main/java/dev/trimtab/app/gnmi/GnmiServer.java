@@ -73,6 +73,7 @@ public final class GnmiServer implements AutoCloseable {
         return all.map(one -> ServerInterceptors.intercept(
                         GrpcServers.service(one),
                         memory,
+                        new RevisionMetadata(),
                         new AuthInterceptor(authenticator),
                         new CallObserver(services.instruments())))
                 .toList();

@@ -23,17 +23,16 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
     private final SubscribeCall.Services streams;
 
     GnmiService(GnmiServices services, GnmiSettings settings, InstantSource clock) {
-        var requests = new Requests(settings.target());
+        var requests = new Requests(settings.target(), services.models());
         var answers = new BackendService(services.southbound(), services.reads(), services.transactions());
         this.capabilities = new CapabilitiesCall(services.models());
         this.get = new GetCall(requests, services.reads(), settings.messageBytesMax(), clock);
         this.set = new SetCall(
-                requests,
-                services.transactions(),
-                new SetOutcomes(services.models(), answers, settings.applyTimeout()));
+                requests, services, new SetOutcomes(services.models(), answers, settings.applyTimeout()), clock);
         this.streams = new SubscribeCall.Services(
                 requests,
                 services.reads(),
+                services.past(),
                 clock,
                 settings.stallMax(),
                 settings.subscriptionsMax(),

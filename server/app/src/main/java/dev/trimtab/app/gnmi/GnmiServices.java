@@ -4,6 +4,7 @@ import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.telemetry.Instruments;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.target.Models;
@@ -13,6 +14,7 @@ import dev.trimtab.core.transaction.TransactionService;
 record GnmiServices(
         Models models,
         ReadService reads,
+        PastService past,
         TransactionService transactions,
         Southbound southbound,
         RequestMemory memory,
@@ -22,6 +24,7 @@ record GnmiServices(
         return new GnmiServices(
                 core.models(),
                 core.reads(),
+                core.past(),
                 core.transactions(),
                 core.southbound(),
                 core.memory(),

@@ -1,10 +1,11 @@
 package dev.trimtab.app.gnmi;
 
-import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.Update;
+import dev.trimtab.proto.gnmi.ext.Extension;
+import java.util.List;
 
 /**
  * Sends deletes and updates of one target and time in notifications of bounded size; the deletes come first.
@@ -25,11 +26,11 @@ final class Notifications {
      *
      * @param prefix of the request; where it names targets, the answers name the one that the nodes are of
      */
-    Notifications(Outbox outbox, GnmiPrefix prefix, TargetId target, long time) {
+    Notifications(Outbox outbox, Path prefix, TargetId target, long time) {
         this.outbox = outbox;
         this.prefix = Path.newBuilder()
-                .setTarget(prefix.target().isEmpty() ? "" : target.value())
-                .setOrigin(prefix.origin())
+                .setTarget(prefix.getTarget().isEmpty() ? "" : target.value())
+                .setOrigin(prefix.getOrigin())
                 .build();
         this.time = time;
         this.next = fresh();
@@ -40,26 +41,31 @@ final class Notifications {
     }
 
     void delete(Path path) throws InterruptedException {
+        makeRoom(path.getSerializedSize());
         next.addDelete(path);
-        grow(path.getSerializedSize());
     }
 
     void update(Update update) throws InterruptedException {
+        makeRoom(update.getSerializedSize());
         next.addUpdate(update);
-        grow(update.getSerializedSize());
     }
 
-    private void grow(int more) throws InterruptedException {
-        bytes += more;
+    private void makeRoom(int more) throws InterruptedException {
         if (bytes > BYTES_MAX) {
             flush();
         }
+        bytes += more;
     }
 
     /** Sends what has not been sent; nothing when there is nothing. */
     void flush() throws InterruptedException {
+        flush(List.of());
+    }
+
+    /** The same, with extensions in the last response. */
+    void flush(List<Extension> extensions) throws InterruptedException {
         if (next.getUpdateCount() > 0 || next.getDeleteCount() > 0) {
-            outbox.send(next.build());
+            outbox.send(next.build(), extensions);
             next = fresh();
             bytes = 0;
         }

@@ -3,9 +3,11 @@ package dev.trimtab.app.gnmi;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
+import dev.trimtab.proto.gnmi.ext.Extension;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -38,13 +40,19 @@ final class Outbox {
     }
 
     /** @throws dev.trimtab.engine.failure.FailureException with {@code Throttled} when the client has stalled */
-    void send(Notification notification) throws InterruptedException {
-        send(SubscribeResponse.newBuilder().setUpdate(notification).build());
+    void send(Notification notification, List<Extension> extensions) throws InterruptedException {
+        send(SubscribeResponse.newBuilder()
+                .setUpdate(notification)
+                .addAllExtension(extensions)
+                .build());
     }
 
     /** Says that everything that was there when the client asked has been sent. */
-    void sync() throws InterruptedException {
-        send(SubscribeResponse.newBuilder().setSyncResponse(true).build());
+    void sync(List<Extension> extensions) throws InterruptedException {
+        send(SubscribeResponse.newBuilder()
+                .setSyncResponse(true)
+                .addAllExtension(extensions)
+                .build());
     }
 
     private void send(SubscribeResponse response) throws InterruptedException {

@@ -1,7 +1,6 @@
 package dev.trimtab.app.gnmi;
 
 import dev.trimtab.codec.GnmiPaths;
-import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.codec.GnmiValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
@@ -19,16 +18,12 @@ import java.util.List;
 /**
  * One Get on one snapshot.
  *
+ * @param prefix of answers with absolute paths
  * @param asked the prefix as the request has it
  * @param time nanoseconds since the epoch
  */
 record Reading(
-        VisibleTarget target,
-        GnmiPrefix prefix,
-        Path asked,
-        ValueEncoding encoding,
-        JsonWriter.Options options,
-        long time) {
+        VisibleTarget target, Path prefix, Path asked, ValueEncoding encoding, JsonWriter.Options options, long time) {
 
     /**
      * What one path of the request names. A path to one node comes back as it was sent, below the prefix as it was sent; of a pattern
@@ -50,7 +45,7 @@ record Reading(
                     .addUpdate(Update.newBuilder().setPath(path).setVal(value(first)))
                     .build();
         }
-        var notification = Notification.newBuilder().setTimestamp(time).setPrefix(prefix.answer());
+        var notification = Notification.newBuilder().setTimestamp(time).setPrefix(prefix);
         matches.forEach(match -> addTo(notification, match, path.getOrigin()));
         return notification.build();
     }

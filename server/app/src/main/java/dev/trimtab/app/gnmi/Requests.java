@@ -1,11 +1,13 @@
 package dev.trimtab.app.gnmi;
 
-import dev.trimtab.codec.GnmiPrefix;
+import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.ModelData;
+import dev.trimtab.proto.gnmi.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the RPCs read alike in their requests. */
@@ -14,10 +16,26 @@ final class Requests {
     static final int PATHS_MAX = 1000;
 
     private final @Nullable TargetId otherwise;
+    private final Models models;
 
     /** @param otherwise the target of requests that name none; null where they are refused */
-    Requests(@Nullable TargetId otherwise) {
+    Requests(@Nullable TargetId otherwise, Models models) {
         this.otherwise = otherwise;
+        this.models = models;
+    }
+
+    /** Reads the paths below a request's prefix. */
+    RequestPaths paths(Path prefix) {
+        return new RequestPaths(
+                prefix,
+                name -> models.all().stream()
+                        .flatMap(served -> served.model().modules().stream())
+                        .anyMatch(module -> module.name().equals(name)));
+    }
+
+    /** As {@link #target}, for a request that needs none. */
+    Optional<RequestTarget> targetIfAny(String name) {
+        return name.isEmpty() && otherwise == null ? Optional.empty() : Optional.of(target(name));
     }
 
     /**
@@ -26,25 +44,26 @@ final class Requests {
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} where it names none or all of them, and {@code
      *     NotFound} for a name that no target can have
      */
-    RequestTarget target(GnmiPrefix prefix) {
-        if (prefix.target().isEmpty()) {
+    RequestTarget target(String name) {
+        if (name.isEmpty()) {
             if (otherwise == null) {
-                throw Extensions.malformed("missing target: the prefix names none");
+                throw Extensions.malformed(
+                        "missing target: name one in the prefix, or give the server the setting gnmi-target for requests without one");
             }
             return new RequestTarget(otherwise, true);
         }
-        if (isAllTargets(prefix)) {
+        if (isAllTargets(name)) {
             throw Extensions.malformed("target '*' is for Subscribe; name one target");
         }
         try {
-            return new RequestTarget(new TargetId(prefix.target()), false);
+            return new RequestTarget(new TargetId(name), false);
         } catch (IllegalArgumentException _) {
-            throw new Failure.NotFound("target " + prefix.target() + " does not exist").asException();
+            throw new Failure.NotFound("target " + name + " does not exist").asException();
         }
     }
 
-    static boolean isAllTargets(GnmiPrefix prefix) {
-        return prefix.target().equals(PathElement.ANY);
+    static boolean isAllTargets(String name) {
+        return name.equals(PathElement.ANY);
     }
 
     /** Each path costs a look at the configuration, and one of a stream at each change; a request of a few bytes a path would have millions. */

@@ -1,127 +1,133 @@
 package dev.trimtab.app.gnmi;
 
-import dev.trimtab.codec.CodecException;
-import dev.trimtab.codec.GnmiPrefix;
-import dev.trimtab.codec.GnmiValues;
 import dev.trimtab.codec.SetExtension;
-import dev.trimtab.codec.UnsupportedValueException;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.transaction.ClientArbitration;
 import dev.trimtab.core.transaction.TransactionService;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.validation.Allocation;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
-import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.UpdateResult;
+import dev.trimtab.proto.gnmi.ext.Commit;
+import dev.trimtab.proto.gnmi.ext.Extension;
+import dev.trimtab.proto.gnmi.ext.Extension.ExtCase;
+import dev.trimtab.proto.gnmi.ext.MasterArbitration;
+import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.v1.SetOptions;
 import io.grpc.Context;
-import java.util.ArrayList;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Set: one transaction of one target; all deletes, then all replaces, then all updates, each in the order of the request. Source: gNMI
- * 0.10, section 3.4.
+ * Set: one transaction. Source: gNMI 0.10, section 3.4.
  *
  * <p>The answer comes after the commit, or, where {@link SetOptions} ask for it, after the backend's answer.
  */
 final class SetCall {
     private final Requests requests;
+    private final ReadService reads;
     private final TransactionService transactions;
+    private final CommitActions actions;
     private final SetOutcomes outcomes;
 
-    SetCall(Requests requests, TransactionService transactions, SetOutcomes outcomes) {
+    SetCall(Requests requests, GnmiServices services, SetOutcomes outcomes, InstantSource clock) {
         this.requests = requests;
-        this.transactions = transactions;
+        this.reads = services.reads();
+        this.transactions = services.transactions();
+        this.actions = new CommitActions(transactions.confirmedCommits(), clock);
         this.outcomes = outcomes;
     }
 
     SetResponse answer(Principal principal, SetRequest request) {
-        Extensions.checkSet(request.getExtensionList());
-        checkUnion(request);
-        Optional<SetOptions> options = SetExtension.options(request.getExtensionList());
-        CommitResult result = commit(principal, request, options.orElseGet(SetOptions::getDefaultInstance));
+        List<Extension> extensions = request.getExtensionList();
+        Extensions.checkSet(extensions);
+        Optional<SetOptions> options = SetExtension.options(extensions);
+        SetOptions wanted = options.orElseGet(SetOptions::getDefaultInstance);
+        transactions.checkCount(SetOperations.count(request, wanted));
+        var operations = new SetOperations(requests, reads, principal, request, wanted);
+        Optional<Commit> commit = Extensions.one(extensions, ExtCase.COMMIT).map(Extension::getCommit);
+        Supplier<CommitResult> change = commit.isEmpty() || commit.get().hasCommit()
+                ? change(
+                        principal,
+                        operations,
+                        wanted,
+                        commit.map(CommitActions::confirmation).orElse(null))
+                : decision(principal, operations, wanted, commit.get());
+        CommitResult result = Extensions.one(extensions, ExtCase.MASTER_ARBITRATION)
+                .map(extension -> claim(extension.getMasterArbitration(), operations))
+                .map(claim -> transactions.arbitration().asMaster(principal, claim, wanted.getDryRun(), change))
+                .orElseGet(change);
         SetResponse.Builder answer = answer(request).setTimestamp(Timestamps.nanos(result.time()));
-        options.map(wanted -> outcomes.of(principal, result, wanted))
+        options.map(_ -> outcomes.of(principal, result, wanted))
                 .ifPresent(outcome -> answer.addExtension(SetExtension.of(outcome)));
         return answer.build();
     }
 
-    /** A server that passed this field over would answer that all is well and have done nothing. */
-    private static void checkUnion(SetRequest request) {
-        if (request.getUnionReplaceCount() == 0) {
-            return;
-        }
-        if (request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount() > 0) {
-            throw Extensions.malformed("union_replace goes with no other operation");
-        }
-        throw new Failure.Unsupported("union_replace is not supported").asException();
-    }
-
     /** An empty request needs no target. */
-    private CommitResult commit(Principal principal, SetRequest request, SetOptions wanted) {
-        GnmiPrefix prefix = GnmiPrefix.decode(request.getPrefix());
-        int count = request.getDeleteCount()
-                + request.getReplaceCount()
-                + request.getUpdateCount()
-                + wanted.getAllocateCount();
-        if (count == 0) {
-            return transactions.commit(command(principal, List.of(), wanted), Context.current()::isCancelled);
+    private Supplier<CommitResult> change(
+            Principal principal, SetOperations operations, SetOptions wanted, @Nullable Confirmation confirmation) {
+        if (confirmation != null && operations.list().isEmpty()) {
+            throw Extensions.malformed("a commit that is to be confirmed needs an operation");
         }
-        transactions.checkCount(count);
-        RequestTarget target = requests.target(prefix);
-        List<Operation> operations = operations(target.id(), prefix, request);
-        wanted.getAllocateList().forEach(one -> operations.add(allocation(target.id(), prefix, one)));
-        Command command = command(principal, operations, wanted);
-        return target.explain(() -> transactions.commit(command, Context.current()::isCancelled));
+        Map<TargetId, Revision> expected = RevisionMetadata.given()
+                .expected(wanted)
+                .map(revision -> Map.of(operations.onlyTarget("an expected revision"), revision))
+                .orElse(Map.of());
+        var command = new Command(
+                        principal,
+                        operations.list(),
+                        wanted.getComment(),
+                        wanted.getIdempotencyKey(),
+                        expected,
+                        wanted.getDryRun())
+                .awaiting(confirmation);
+        Supplier<CommitResult> commit = () -> transactions.commit(command, Context.current()::isCancelled);
+        if (operations.list().isEmpty()) {
+            return () -> {
+                operations.targets().forEach(target -> actions.commits().requireUnlocked(principal, target.id()));
+                return commit.get();
+            };
+        }
+        return () -> operations.targets().getFirst().explain(commit);
     }
 
-    private static Command command(Principal principal, List<Operation> operations, SetOptions wanted) {
-        return new Command(
-                principal, operations, wanted.getComment(), wanted.getIdempotencyKey(), Map.of(), wanted.getDryRun());
+    private Supplier<CommitResult> decision(
+            Principal principal, SetOperations operations, SetOptions wanted, Commit commit) {
+        if (!operations.list().isEmpty()
+                || wanted.getDryRun()
+                || wanted.getUndoIfRefused()
+                || RevisionMetadata.given().expected(wanted).isPresent()) {
+            throw Extensions.malformed("a commit cannot be amended: a Set that confirms, cancels or extends one has no"
+                    + " operations, no dry run, no undo and no expected revision");
+        }
+        TargetId target =
+                operations.targets().stream().findFirst().map(RequestTarget::id).orElse(null);
+        return () -> actions.decide(principal, commit, target);
     }
 
-    private static List<Operation> operations(TargetId target, GnmiPrefix prefix, SetRequest request) {
-        List<Operation> operations = new ArrayList<>();
-        for (Path path : request.getDeleteList()) {
-            operations.add(new Operation.Delete(target, prefix.resolve(path)));
+    private static ClientArbitration.Claim claim(MasterArbitration given, SetOperations operations) {
+        if (!given.hasElectionId()) {
+            throw Extensions.malformed("the master arbitration extension has no election id");
         }
-        for (Update update : request.getReplaceList()) {
-            var path = prefix.resolve(update.getPath());
-            operations.add(new Operation.Replace(target, path, value(path, update)));
-        }
-        for (Update update : request.getUpdateList()) {
-            var path = prefix.resolve(update.getPath());
-            operations.add(new Operation.Update(target, path, value(path, update)));
-        }
-        return operations;
-    }
-
-    private static Operation allocation(TargetId target, GnmiPrefix prefix, dev.trimtab.proto.v1.Allocation wanted) {
-        var path = prefix.resolve(wanted.getPath());
-        try {
-            return new Operation.Allocate(target, path, new Allocation(wanted.getPool(), wanted.getLength()));
-        } catch (IllegalArgumentException e) {
-            throw new Failure.Malformed(path, path + ": " + e.getMessage()).asException();
-        }
-    }
-
-    /** Names the path, which the codec does not know. */
-    private static Value value(dev.trimtab.model.Path path, Update update) {
-        try {
-            return GnmiValues.decode(update);
-        } catch (UnsupportedValueException e) {
-            throw new Failure.Unsupported(path + ": " + e.getMessage()).asException();
-        } catch (CodecException e) {
-            throw new Failure.Malformed(path, path + ": " + e.getMessage()).asException();
-        }
+        Uint128 id = given.getElectionId();
+        byte[] octets = ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(id.getHigh())
+                .putLong(id.getLow())
+                .array();
+        return new ClientArbitration.Claim(
+                operations.onlyTarget("master arbitration"), given.getRole().getId(), new BigInteger(1, octets));
     }
 
     /** Prefix and paths as the request has them, so that together they name what it named. */
@@ -133,6 +139,8 @@ final class SetCall {
         request.getDeleteList().forEach(path -> add(answer, path, UpdateResult.Operation.DELETE));
         request.getReplaceList().forEach(update -> add(answer, update.getPath(), UpdateResult.Operation.REPLACE));
         request.getUpdateList().forEach(update -> add(answer, update.getPath(), UpdateResult.Operation.UPDATE));
+        request.getUnionReplaceList()
+                .forEach(update -> add(answer, update.getPath(), UpdateResult.Operation.UNION_REPLACE));
         return answer;
     }
 

@@ -1,6 +1,7 @@
 package dev.trimtab.app.gnmi;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
@@ -27,6 +28,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     private final Supplier<Principal> principal;
     private final ServerCallStreamObserver<SubscribeResponse> responses;
     private final Outbox outbox;
+    private final RevisionMetadata.Given given = RevisionMetadata.given();
     private final BlockingQueue<Inbound> inbound = new LinkedBlockingQueue<>();
     private @Nullable SubscriptionPlan plan;
     private @Nullable Thread thread;
@@ -47,6 +49,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     record Services(
             Requests requests,
             ReadService reads,
+            PastService past,
             InstantSource clock,
             Duration stallMax,
             int max,
@@ -112,7 +115,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     }
 
     private synchronized SubscriptionPlan begin(SubscribeRequest request) {
-        SubscriptionPlan wanted = SubscriptionPlan.decode(request);
+        SubscriptionPlan wanted = SubscriptionPlan.decode(request, services.requests(), given);
         plan = wanted;
         responses.request(1);
         return wanted;

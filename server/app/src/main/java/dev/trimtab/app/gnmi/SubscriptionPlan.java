@@ -1,11 +1,11 @@
 package dev.trimtab.app.gnmi;
 
-import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.ext.Extension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,16 +13,20 @@ import java.util.List;
 /**
  * What a stream is asked for.
  *
+ * @param prefix of the answers: the target that the request names, and the origin of its prefix
+ * @param withRevisions whether the answers name revisions
  * @param updatesOnly whether the present values are left out
  * @param depth levels below what a path names, 0 for all
  * @param paths in the order of the request
  */
 record SubscriptionPlan(
-        GnmiPrefix prefix,
+        dev.trimtab.proto.gnmi.Path prefix,
         SubscriptionList.Mode mode,
         ValueEncoding encoding,
         boolean updatesOnly,
         int depth,
+        SubscriptionStart start,
+        boolean withRevisions,
         List<SubscribedPath> paths) {
     private static final int MARKING_MAX = 63;
     /** Shorter intervals than this cost more than they tell; a sample interval of 0 asks for it. */
@@ -40,25 +44,49 @@ record SubscriptionPlan(
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} or {@code Unsupported}
      * @throws dev.trimtab.codec.CodecException for a malformed path
      */
-    static SubscriptionPlan decode(SubscribeRequest request) {
+    static SubscriptionPlan decode(SubscribeRequest request, Requests requests, RevisionMetadata.Given given) {
         if (!request.hasSubscribe()) {
             throw Extensions.malformed("the first message of a stream is not a subscription list");
         }
         SubscriptionList list = request.getSubscribe();
         checkList(list);
-        GnmiPrefix prefix = GnmiPrefix.decode(list.getPrefix());
+        RequestPaths prefix = requests.paths(list.getPrefix());
         List<SubscribedPath> paths = new ArrayList<>();
         for (Subscription subscription : list.getSubscriptionList()) {
             paths.add(path(prefix, subscription, list.getMode() == SubscriptionList.Mode.STREAM));
         }
         Requests.checkModels(list.getUseModelsList());
+        List<Extension> extensions = request.getExtensionList();
+        Extensions.checkSubscribe(extensions);
+        String target = target(prefix, list);
+        SubscriptionStart start = SubscriptionStart.decode(extensions, given, list.getMode());
+        if (!(start instanceof SubscriptionStart.Now) && Requests.isAllTargets(target)) {
+            throw Extensions.malformed("a subscription to the past is for one target, not for '*'");
+        }
+        if (start.isHistory() && paths.stream().anyMatch(SubscribedPath::sampled)) {
+            throw Extensions.malformed("the history has changes and no samples; subscribe ON_CHANGE");
+        }
         return new SubscriptionPlan(
-                prefix,
+                prefix.answer(target),
                 list.getMode(),
                 ValueEncoding.of(list.getEncoding(), list.getEncodingValue()),
                 list.getUpdatesOnly(),
-                Extensions.depth(request.getExtensionList(), "Subscribe"),
+                Extensions.depth(extensions),
+                start,
+                given.areWanted(extensions) || start instanceof SubscriptionStart.Resume,
                 paths);
+    }
+
+    private static String target(RequestPaths prefix, SubscriptionList list) {
+        List<String> named = list.getSubscriptionList().stream()
+                .map(subscription -> prefix.target(subscription.getPath()))
+                .distinct()
+                .toList();
+        if (named.size() > 1) {
+            throw Extensions.malformed(
+                    "the paths of a subscription name different targets; subscribe to each, or to '*'");
+        }
+        return named.getFirst();
     }
 
     private static void checkList(SubscriptionList list) {
@@ -76,7 +104,7 @@ record SubscriptionPlan(
         }
     }
 
-    private static SubscribedPath path(GnmiPrefix prefix, Subscription subscription, boolean stream) {
+    private static SubscribedPath path(RequestPaths prefix, Subscription subscription, boolean stream) {
         Path path = prefix.resolve(subscription.getPath());
         new WatchedPath(path); // refuses one that is too long before anything is sent
         boolean sampled = stream && isSampled(path, subscription);

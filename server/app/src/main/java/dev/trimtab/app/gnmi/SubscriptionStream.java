@@ -7,6 +7,7 @@ import dev.trimtab.core.target.Change;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,8 @@ final class SubscriptionStream {
 
     private final ReadService reads;
     private final SubscriptionPlan plan;
-    private final Outbox outbox;
+    private final InstantSource clock;
+    private final PastValues past;
     private final WatchedTargets targets;
     private final ValueSender sender;
     private final ReportedChanges reported;
@@ -33,39 +35,52 @@ final class SubscriptionStream {
             SubscribeCall.Services services, Supplier<Principal> principal, SubscriptionPlan plan, Outbox outbox) {
         this.reads = services.reads();
         this.plan = plan;
-        this.outbox = outbox;
+        this.clock = services.clock();
         this.targets = new WatchedTargets(services, principal, plan);
         this.reported = new ReportedChanges(services.reads());
         this.sender = new ValueSender(plan, outbox, services.deltas(), services.clock());
+        this.past = new PastValues(services, plan, targets, sender);
     }
 
     /** The present values, then the sync response; ONCE is this, and POLL is this for each poll. */
     void sendPresent() throws InterruptedException {
-        send(targets.views());
+        past.awaitStart();
+        send(plan.start() instanceof SubscriptionStart.Now ? targets.views() : targets.begin());
     }
 
     private void send(List<VisibleTarget> views) throws InterruptedException {
+        if (!(plan.start() instanceof SubscriptionStart.Now)) {
+            past.send(views.getFirst());
+            return;
+        }
         if (!plan.updatesOnly()) {
             for (VisibleTarget view : views) {
                 sender.present(view, !targets.isSingle());
             }
         }
-        outbox.sync();
+        sender.sync(views);
     }
 
-    /** STREAM: the present values, the sync response, then changes and samples without end. */
+    /** STREAM: the present values, the sync response, then changes and samples; without end, but for a range of the history. */
     void follow() throws InterruptedException {
+        past.awaitStart();
         List<VisibleTarget> present = targets.begin();
         send(present);
-        present.forEach(target -> reported.sent(target.view()));
+        if (!plan.start().isHistory()) {
+            present.forEach(target -> reported.sent(target.view()));
+        }
         startSamplers();
         long sequence = targets.since();
-        while (true) {
+        while (clock.instant().isBefore(plan.start().end())
+                || sequence < reads.feed().last()) {
             switch (reads.feed().after(sequence, untilDue())) {
                 case ChangeFeed.Batch.Changes(List<Change> changes) -> {
                     sequence = changes.isEmpty() ? sequence : changes.getLast().sequence();
                     targets.recheck();
                     for (Change change : changes) {
+                        if (!change.time().isBefore(plan.start().end())) {
+                            return;
+                        }
                         send(change);
                     }
                 }
@@ -99,7 +114,8 @@ final class SubscriptionStream {
             return;
         }
         Optional<WatchedTarget> target = targets.of(change);
-        if (target.isPresent()) {
+        if (target.isPresent()
+                && (change.tree() == Change.Tree.INTENDED || !plan.start().isHistory())) {
             sender.change(target.get(), change, samplers);
         }
     }

@@ -3,6 +3,7 @@ package dev.trimtab.app.gnmi;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Change;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
@@ -11,6 +12,7 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.ext.Extension;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -34,7 +36,11 @@ final class ValueSender {
         this.plan = plan;
         this.outbox = outbox;
         this.deltas = deltas;
-        this.options = new JsonWriter.Options(plan.encoding().strict(), true, Content.ALL, plan.depth());
+        this.options = options(plan.start().isHistory() ? Content.CONFIG : Content.ALL);
+    }
+
+    private JsonWriter.Options options(Content content) {
+        return new JsonWriter.Options(plan.encoding().strict(), true, content, plan.depth());
     }
 
     /**
@@ -45,15 +51,36 @@ final class ValueSender {
      */
     void present(VisibleTarget target, boolean lenient) throws InterruptedException {
         for (int i = 0; i < plan.paths().size(); i++) {
-            boolean asChanged = plan.mode() == SubscriptionList.Mode.STREAM
-                    && !plan.paths().get(i).sampled();
-            present(target, i, asChanged ? target.view().time() : now(), lenient);
+            boolean asChanged = plan.start().isHistory()
+                    || (plan.mode() == SubscriptionList.Mode.STREAM
+                            && !plan.paths().get(i).sampled());
+            present(target, i, asChanged ? target.view().time() : now(), lenient, options);
         }
+    }
+
+    /** The present values that no transaction tells: state, and all that is sampled. */
+    void unrecorded(VisibleTarget target) throws InterruptedException {
+        for (int i = 0; i < plan.paths().size(); i++) {
+            if (plan.paths().get(i).sampled()) {
+                sample(target, i, false);
+            } else {
+                present(target, i, target.view().time(), false, options(Content.STATE));
+            }
+        }
+    }
+
+    /** Says that the client has all of these views. */
+    void sync(List<VisibleTarget> views) throws InterruptedException {
+        outbox.sync(views.stream().flatMap(one -> revision(one.view()).stream()).toList());
+    }
+
+    private List<Extension> revision(TargetView view) {
+        return plan.withRevisions() ? List.of(RevisionMetadata.extension(view.snapshot())) : List.of();
     }
 
     /** The present values of one subscription, which is due. */
     void sample(VisibleTarget target, int index, boolean lenient) throws InterruptedException {
-        present(target, index, now(), lenient);
+        present(target, index, now(), lenient, options);
     }
 
     /** The time of a sample, which is remembered. */
@@ -62,24 +89,25 @@ final class ValueSender {
         return sampled;
     }
 
-    private void present(VisibleTarget target, int index, Instant time, boolean lenient) throws InterruptedException {
+    private void present(VisibleTarget target, int index, Instant time, boolean lenient, JsonWriter.Options shown)
+            throws InterruptedException {
         SubscribedPath path = plan.paths().get(index);
         Notifications out = notifications(target.view().snapshot().target(), time);
         @Nullable Match above = null;
-        for (Match match : find(target, path.path(), lenient)) {
+        for (Match match : find(target, path.path(), shown.content(), lenient)) {
             // A pattern may match a node and nodes below it; its leaves were sent with it.
             if (above == null
                     || !above.instance().path().contains(match.instance().path())) {
                 above = match;
-                send(target, match, path.origin(), out);
+                send(target, match, path.origin(), shown, out);
             }
         }
         out.flush();
     }
 
-    private static List<Match> find(VisibleTarget target, Path path, boolean lenient) {
+    private static List<Match> find(VisibleTarget target, Path path, Content content, boolean lenient) {
         try {
-            return target.find(path, Content.ALL, true);
+            return target.find(path, content, true);
         } catch (FailureException e) {
             if (lenient && e.failure() instanceof Failure.UnknownNode) {
                 return List.of();
@@ -88,9 +116,10 @@ final class ValueSender {
         }
     }
 
-    private void send(VisibleTarget target, Match match, String origin, Notifications out) throws InterruptedException {
+    private void send(VisibleTarget target, Match match, String origin, JsonWriter.Options shown, Notifications out)
+            throws InterruptedException {
         List<LeafUpdate> batch = new ArrayList<>();
-        target.leaves(match, options, (path, schema, value) -> batch.add(new LeafUpdate(path, schema, value)));
+        target.leaves(match, shown, (path, schema, value) -> batch.add(new LeafUpdate(path, schema, value)));
         for (LeafUpdate leaf : batch) {
             out.update(leaf.encode(plan.encoding(), origin));
         }
@@ -114,7 +143,7 @@ final class ValueSender {
             }
             note(target, leaf, samplers);
         }
-        out.flush();
+        out.flush(change.tree() == Change.Tree.INTENDED ? revision(change.view()) : List.of());
     }
 
     /** Origin of the first subscription that has a leaf sent as it changes; null where none has. */

@@ -37,9 +37,9 @@ final class WatchedTargets {
         this.sender = sender;
         this.principal = sender.get();
         this.plan = plan;
-        this.single = Requests.isAllTargets(plan.prefix())
+        this.single = Requests.isAllTargets(plan.prefix().getTarget())
                 ? null
-                : services.requests().target(plan.prefix());
+                : services.requests().target(plan.prefix().getTarget());
     }
 
     boolean isSingle() {

@@ -7,6 +7,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.catalog.ModelOperations;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
 import dev.trimtab.engine.failure.FailureException;
@@ -155,6 +156,8 @@ final class FolderModels implements AutoCloseable {
         List<Operation> operations = settings.stream().map(ModelOperations::add).toList();
         try {
             commit(operations, "file " + name(file));
+        } catch (TargetLockedException e) {
+            throw e; // the file is not at fault
         } catch (FailureException e) {
             String reason = name(file) + " is refused: " + e.failure().message();
             settings.forEach(

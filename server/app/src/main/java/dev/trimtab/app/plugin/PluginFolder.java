@@ -1,6 +1,7 @@
 package dev.trimtab.app.plugin;
 
 import dev.trimtab.app.adapter.Adapters;
+import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.Models;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PluginFolder implements Controller {
     private static final Logger log = LoggerFactory.getLogger(PluginFolder.class);
+    private static final long LOCK_POLL_SECONDS = 5;
     private static final WatchEvent.Kind<?>[] KINDS = {
         StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_MODIFY, StandardWatchEventKinds.ENTRY_DELETE
     };
@@ -38,6 +41,9 @@ public final class PluginFolder implements Controller {
     private final ModelReport report;
     private final WatchService watch;
     private final Map<String, Stamp> seen = new HashMap<>();
+
+    /** Whether a file could not add its model because a pending commit locks the target {@code system}. */
+    private boolean waitsForLock;
 
     private PluginFolder(Path folder, FolderModels models, ModelReport report, WatchService watch) {
         this.folder = folder;
@@ -118,13 +124,16 @@ public final class PluginFolder implements Controller {
         while (!context.isStopping()) {
             look();
             context.succeeded();
-            WatchKey key = watch.take();
-            key.pollEvents(); // also where events were lost: all of it is looked at
-            key.reset();
+            WatchKey key = waitsForLock ? watch.poll(LOCK_POLL_SECONDS, TimeUnit.SECONDS) : watch.take();
+            if (key != null) {
+                key.pollEvents(); // also where events were lost: all of it is looked at
+                key.reset();
+            }
         }
     }
 
     private void look() {
+        waitsForLock = false;
         Set<String> present = new HashSet<>();
         try {
             folder.register(watch, KINDS); // each time, since the folder may have been replaced
@@ -181,6 +190,10 @@ public final class PluginFolder implements Controller {
                         .addKeyValue("reason", e.getMessage())
                         .log("a file of the plugin folder brings no model");
             }
+        } catch (TargetLockedException e) {
+            seen.remove(name);
+            report.refuse(name, e.failure().message());
+            waitsForLock = true;
         } catch (FailureException e) {
             seen.remove(name); // the file is not at fault, so it is retried
             throw e;

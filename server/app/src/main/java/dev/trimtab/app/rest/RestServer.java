@@ -53,6 +53,7 @@ import dev.trimtab.app.rest.transaction.ApprovalResource;
 import dev.trimtab.app.rest.transaction.ChangeSetResource;
 import dev.trimtab.app.rest.transaction.Changes;
 import dev.trimtab.app.rest.transaction.PastResource;
+import dev.trimtab.app.rest.transaction.PendingCommitResource;
 import dev.trimtab.app.rest.transaction.TransactionJson;
 import dev.trimtab.app.rest.transaction.TransactionResource;
 import dev.trimtab.app.rest.transaction.TransactionWrites;
@@ -232,6 +233,7 @@ public final class RestServer implements AutoCloseable {
                 Map.of(GET, session.known(transactions::list), POST, session.conditional(writes::post)));
         routes.get("/api/v1/transactions/{index}", session.known(transactions::get));
         routes.post("/api/v1/transactions/{index}/rollback", session.known(transactions::rollBack));
+        pendingCommits(routes, session);
         changeSets(routes, session);
         workflows(routes, session);
         gitOps(routes, session);
@@ -333,6 +335,14 @@ public final class RestServer implements AutoCloseable {
                 GET, session.guarded(Action.READ, accounts::get),
                 PATCH, session.administers(accounts::patch),
                 DELETE, session.administers(accounts::delete));
+    }
+
+    private void pendingCommits(ResourceRoutes routes, SessionResource session) {
+        var commits = new PendingCommitResource(services.transactions().confirmedCommits(), changes, settings);
+        routes.get("/api/v1/pending-commits", session.known(commits::list));
+        routes.post("/api/v1/pending-commits/{id}/confirm", session.known(commits::confirm));
+        routes.post("/api/v1/pending-commits/{id}/cancel", session.known(commits::cancel));
+        routes.post("/api/v1/pending-commits/{id}/extend", session.known(commits::extend));
     }
 
     private void changeSets(ResourceRoutes routes, SessionResource session) {

@@ -494,6 +494,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
       requestBody:
         required: true
         content: &target-settings
@@ -631,6 +632,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
         - *import-backend
       responses: *write
   /api/v1/targets/{target}/url:
@@ -814,6 +816,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
       requestBody:
         required: true
         content:
@@ -976,6 +979,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
         - name: change-set
           in: query
           description: Id of one of your change sets, which the operations are tried on; only with `dry-run`.
@@ -1017,7 +1021,66 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
       responses: *change
+  /api/v1/pending-commits:
+    get:
+      operationId: listPendingCommits
+      tags: [transactions]
+      summary: List the commits that wait for confirmation
+      responses:
+        <<: *read
+        '200':
+          description: Those of which you may see a target, the nearest deadline first.
+          content:
+            application/json:
+              schema:
+                title: PendingCommits
+                type: object
+                required: [commits]
+                properties:
+                  commits: {type: array, items: {$ref: '#/components/schemas/ApiPendingCommit'}}
+  /api/v1/pending-commits/{id}/confirm:
+    parameters: &pending-commit
+      - {name: id, in: path, required: true, description: The id of the commit., schema: {type: string}}
+    post:
+      operationId: confirmCommit
+      tags: [transactions]
+      summary: Keep a change, and unlock its targets
+      parameters:
+        - &pending-target {name: target, in: query, description: 'One of its targets, if several commits have this id.', schema: {type: string}}
+      responses:
+        <<: *read-one
+        '204': {description: It is confirmed.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/pending-commits/{id}/cancel:
+    parameters: *pending-commit
+    post:
+      operationId: cancelCommit
+      tags: [transactions]
+      summary: Undo a change now, and unlock its targets
+      parameters:
+        - *pending-target
+        - {$ref: '#/components/parameters/prefer'}
+      responses: *change
+  /api/v1/pending-commits/{id}/extend:
+    parameters: *pending-commit
+    post:
+      operationId: extendCommit
+      tags: [transactions]
+      summary: Set the deadline of a commit anew
+      parameters:
+        - *pending-target
+        - {name: confirm-within, in: query, required: true, description: Seconds from now., schema: {type: integer, minimum: 1, maximum: 86400}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The commit with its new deadline.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ApiPendingCommit'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/migrations:
     post:
       operationId: migrateTargets
@@ -1690,6 +1753,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
         - name: force
           in: query
           description: Overwrites what others have changed meanwhile.

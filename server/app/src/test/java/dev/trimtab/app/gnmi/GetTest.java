@@ -295,11 +295,12 @@ class GetTest extends GnmiTest {
     }
 
     @Test
-    @DisplayName("PTH-1, PTH-7, PTH-15: a nameless element, the old text form and a target in a path are refused")
+    @DisplayName(
+            "PTH-1, PTH-7, PTH-15: a nameless element, the old text form and a second target in a path are refused")
     void refusesMalformedPaths() {
         refused(Code.INVALID_ARGUMENT, () -> get(Path.newBuilder().addElem(PathElem.getDefaultInstance())));
         refused(Code.INVALID_ARGUMENT, () -> get(oldForm()));
-        refused(Code.INVALID_ARGUMENT, () -> get(path("/box").toBuilder().setTarget(target)));
+        refused(Code.INVALID_ARGUMENT, () -> get(path("/box").toBuilder().setTarget("other")));
     }
 
     @SuppressWarnings("deprecation")

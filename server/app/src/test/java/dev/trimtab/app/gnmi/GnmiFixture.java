@@ -11,7 +11,9 @@ import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.commit.TransactionSettings;
+import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Southbound;
@@ -72,6 +74,7 @@ final class GnmiFixture implements AutoCloseable {
     /** Of the newest call, as the server sees it. */
     volatile Context call = Context.ROOT;
 
+    private final Supervised timer;
     private final ChangeFeed feed;
     private final Southbound southbound;
 
@@ -90,11 +93,14 @@ final class GnmiFixture implements AutoCloseable {
                 clock,
                 TransactionSettings.DEFAULT.withOperationsMax(1000));
         transactions.start();
+        timer = supervisor.start(transactions.confirmedCommits().timer());
         southbound = new Southbound(store, targets, connector, clock, "test");
         southbound.start();
+        var reads = new ReadService(targets, authorizer);
         var services = new GnmiServices(
                 models,
-                new ReadService(targets, authorizer),
+                reads,
+                new PastService(store, models, reads),
                 transactions,
                 southbound,
                 memory,
@@ -142,6 +148,7 @@ final class GnmiFixture implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        timer.close();
         feed.close();
         southbound.close();
         transactions.close();

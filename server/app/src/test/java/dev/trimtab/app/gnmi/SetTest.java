@@ -25,7 +25,7 @@ import dev.trimtab.proto.gnmi.Value;
 import dev.trimtab.proto.gnmi.ext.Commit;
 import dev.trimtab.proto.gnmi.ext.Depth;
 import dev.trimtab.proto.gnmi.ext.Extension;
-import dev.trimtab.proto.gnmi.ext.MasterArbitration;
+import dev.trimtab.proto.gnmi.ext.History;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
@@ -80,15 +80,8 @@ class SetTest extends GnmiTest {
     }
 
     @Test
-    @DisplayName("SET-6, UNR-5: union_replace is refused, and with other operations invalid")
-    void refusesUnionReplace() {
-        refused(
-                Code.UNIMPLEMENTED,
-                client,
-                target,
-                () -> client.set(setRequest(target)
-                        .addUnionReplace(json("/box/name", "\"a\""))
-                        .build()));
+    @DisplayName("SET-6: union_replace with other operations is invalid")
+    void refusesUnionReplaceWithOthers() {
         refused(
                 Code.INVALID_ARGUMENT,
                 client,
@@ -542,7 +535,7 @@ class SetTest extends GnmiTest {
                 target,
                 () -> with(request, Extension.newBuilder().setCommit(Commit.getDefaultInstance())));
         refused(
-                Code.UNIMPLEMENTED,
+                Code.INVALID_ARGUMENT,
                 client,
                 target,
                 () -> with(
@@ -552,8 +545,7 @@ class SetTest extends GnmiTest {
                 Code.UNIMPLEMENTED,
                 client,
                 target,
-                () -> with(
-                        request, Extension.newBuilder().setMasterArbitration(MasterArbitration.getDefaultInstance())));
+                () -> with(request, Extension.newBuilder().setHistory(History.getDefaultInstance())));
         refused(
                 Code.INVALID_ARGUMENT,
                 client,

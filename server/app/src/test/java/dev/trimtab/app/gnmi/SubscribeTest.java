@@ -15,7 +15,6 @@ import dev.trimtab.proto.gnmi.SubscriptionList.Mode;
 import dev.trimtab.proto.gnmi.SubscriptionMode;
 import dev.trimtab.proto.gnmi.ext.Depth;
 import dev.trimtab.proto.gnmi.ext.Extension;
-import dev.trimtab.proto.gnmi.ext.History;
 import io.grpc.Status.Code;
 import java.time.Clock;
 import java.util.List;
@@ -214,18 +213,6 @@ class SubscribeTest extends GnmiTest {
 
         assertThat(stream.end().getCode()).isEqualTo(code);
         assertThat(stream.end().getDescription()).isNotBlank();
-    }
-
-    @Test
-    @DisplayName("HIS-2: history is refused, in a stream too")
-    void refusesHistory() {
-        Stream stream = Stream.open(
-                client,
-                request(list(target, Mode.ONCE, "/box")).toBuilder()
-                        .addExtension(Extension.newBuilder().setHistory(History.getDefaultInstance()))
-                        .build());
-
-        assertThat(stream.end().getCode()).isEqualTo(Code.UNIMPLEMENTED);
     }
 
     @Test

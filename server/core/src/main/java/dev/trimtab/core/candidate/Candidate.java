@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.store.Base;
@@ -76,7 +77,8 @@ public record Candidate(
 
     /** Whether there is something to commit. */
     public boolean changesAnything() {
-        return !parts.isEmpty() || !pending.command().records().isEmpty();
+        Command command = pending.command();
+        return !parts.isEmpty() || !command.records().isEmpty() || command.confirmation() != null;
     }
 
     /** What its trees take of the heap, about, beside those that they build on. */

@@ -1,6 +1,7 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
@@ -72,7 +73,9 @@ public final class CandidateBuilder {
                 trees,
                 targets,
                 parts,
-                target -> catalogs.authorizer().decide(pending.command().principal(), Action.READ, target));
+                target -> pending.command().undoesPendingCommit()
+                        ? PolicyDecision.EVERYTHING
+                        : catalogs.authorizer().decide(pending.command().principal(), Action.READ, target));
     }
 
     /**

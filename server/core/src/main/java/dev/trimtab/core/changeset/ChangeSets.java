@@ -5,6 +5,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.Drafts.Draft;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
@@ -400,7 +401,16 @@ public final class ChangeSets {
      * @param abandoned as {@link TransactionService#commit(Command, BooleanSupplier)} has it
      */
     public record Commit(
-            String comment, String idempotencyKey, boolean dryRun, boolean force, BooleanSupplier abandoned) {}
+            String comment,
+            String idempotencyKey,
+            boolean dryRun,
+            boolean force,
+            BooleanSupplier abandoned,
+            @Nullable Confirmation confirmation) {
+        public Commit(String comment, String idempotencyKey, boolean dryRun, boolean force, BooleanSupplier abandoned) {
+            this(comment, idempotencyKey, dryRun, force, abandoned, null);
+        }
+    }
 
     /**
      * Commits a change set as one transaction, which removes it. Where it is gone, the same idempotency key gets the same result again.
@@ -469,12 +479,13 @@ public final class ChangeSets {
                             .ifPresent(base -> expected.put(target, base.revision())));
         }
         return new Command(
-                owner,
-                draft.set().operations(),
-                commit.comment().isEmpty() ? draft.set().title() : commit.comment(),
-                commit.idempotencyKey(),
-                expected,
-                commit.dryRun(),
-                commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())));
+                        owner,
+                        draft.set().operations(),
+                        commit.comment().isEmpty() ? draft.set().title() : commit.comment(),
+                        commit.idempotencyKey(),
+                        expected,
+                        commit.dryRun(),
+                        commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
+                .awaiting(commit.confirmation());
     }
 }

@@ -6,6 +6,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One atomic change, as an edge decoded it.
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param dryRun whether to stop before the commit
  * @param records changed with the configuration, all or nothing, and also if the configuration is as the command wants it already
  * @param undo whether it rolls back an earlier transaction
+ * @param confirmation null unless it is to be undone if nobody confirms it in time
  */
 public record Command(
         Principal principal,
@@ -27,7 +29,8 @@ public record Command(
         Map<TargetId, Revision> expected,
         boolean dryRun,
         List<RecordChange> records,
-        Undo undo) {
+        Undo undo,
+        @Nullable Confirmation confirmation) {
 
     /** Whether a command takes something back, and who wants that. */
     public enum Undo {
@@ -42,6 +45,19 @@ public record Command(
         operations = List.copyOf(operations);
         expected = Map.copyOf(expected);
         records = List.copyOf(records);
+    }
+
+    /** A command that needs no confirmation. */
+    public Command(
+            Principal principal,
+            List<Operation> operations,
+            String comment,
+            String idempotencyKey,
+            Map<TargetId, Revision> expected,
+            boolean dryRun,
+            List<RecordChange> records,
+            Undo undo) {
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, null);
     }
 
     /** A command that undoes nothing. */
@@ -75,5 +91,22 @@ public record Command(
     /** A command without options. */
     public Command(Principal principal, List<Operation> operations) {
         this(principal, operations, "", "", Map.of(), false);
+    }
+
+    /** The same as a confirmed commit; as a plain one for null. */
+    public Command awaiting(@Nullable Confirmation wanted) {
+        return new Command(principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, wanted);
+    }
+
+    /** The same with these records in place of its own. */
+    public Command with(List<RecordChange> others) {
+        return new Command(
+                principal, operations, comment, idempotencyKey, expected, dryRun, others, undo, confirmation);
+    }
+
+    /** Whether it takes back a commit that was not confirmed. No right, and no rule on who may change what, stands in its way. */
+    public boolean undoesPendingCommit() {
+        return undo == Undo.AUTOMATIC
+                && records.stream().anyMatch(record -> record.key().startsWith(Confirmation.LOCKS));
     }
 }

@@ -59,7 +59,9 @@ final class Builders {
             Instant now = clock.instant();
             var write = new WriteCheck.Write(pending.command(), candidate.parts(), system, now);
             List<RecordChange> records = new ArrayList<>(pending.command().records());
-            checks.forEach(check -> records.addAll(check.check(write)));
+            if (!pending.command().undoesPendingCommit()) {
+                checks.forEach(check -> records.addAll(check.check(write)));
+            }
             if (!pending.command().dryRun() && candidate.changesAnything()) {
                 pending.stopwatch().validated();
                 return Optional.of(Built.of(candidate, records, now));

@@ -83,8 +83,13 @@ public final class PastService {
         return ownBefore(reads.read(principal, Action.READ, target), revision);
     }
 
+    /** The past of a target, for who has this view of its present. */
+    public Replay replay(VisibleTarget present) {
+        return new Replay(this, store, present);
+    }
+
     /** As {@link #before}, with nothing of a removed target whose name another one has got. */
-    private VisibleTarget ownBefore(VisibleTarget known, Revision revision) {
+    VisibleTarget ownBefore(VisibleTarget known, Revision revision) {
         if (known.revision().equals(revision)) {
             return known;
         }
@@ -101,7 +106,7 @@ public final class PastService {
     }
 
     /** The revision at which a target was added, empty. Revisions go on where a removed target of that name has left them. */
-    private Revision first(TargetId target) {
+    Revision first(TargetId target) {
         long added = earlier.addedBy(target);
         return added == 0
                 ? Revision.NONE

@@ -20,6 +20,7 @@ import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
@@ -64,6 +65,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.slf4j.Logger;
@@ -92,6 +94,8 @@ public final class TransactionService implements AutoCloseable {
     private final TransactionSettings settings;
     private final Committer committer;
     private final CommitThread queue;
+    private final ConfirmedCommits confirmedCommits;
+    private final ClientArbitration arbitration;
     private volatile CommitObserver observer = (_, _, _) -> {};
 
     public TransactionService(
@@ -134,6 +138,19 @@ public final class TransactionService implements AutoCloseable {
                 new IdempotencyKeys(settings.idempotencyKeysMax()),
                 settings);
         this.queue = new CommitThread(committer, settings);
+        this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
+        this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer);
+        committer.checks().add(confirmedCommits.locks());
+    }
+
+    /** The commits that wait for their confirmation. */
+    public ConfirmedCommits confirmedCommits() {
+        return confirmedCommits;
+    }
+
+    /** Says which of several clients may change a target. */
+    public ClientArbitration arbitration() {
+        return arbitration;
     }
 
     /**
@@ -178,6 +195,7 @@ public final class TransactionService implements AutoCloseable {
         long term = store.acquire("proposals", "transaction service");
         committer.begin(term);
         awaitLog();
+        confirmedCommits.locks().lead();
         DenyCheck.warn(models, targets);
         return term;
     }
@@ -250,6 +268,13 @@ public final class TransactionService implements AutoCloseable {
     CommitResult commitDecoded(Command command, Map<TargetId, PendingCommand.DecodedSteps> decoded) {
         CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false, new Stopwatch());
         audit.done(command, AuditEvent.Action.CHANGE, result);
+        return result;
+    }
+
+    /** Commits an undo that the server itself has made. It is validated, but not authorised. */
+    CommitResult commitUndo(Command command) {
+        CommitResult result = carryOut(command, Map.of(), IdempotencyKey.NONE, () -> false, new Stopwatch());
+        audit.done(command, AuditEvent.Action.ROLLBACK, result);
         return result;
     }
 
@@ -365,9 +390,15 @@ public final class TransactionService implements AutoCloseable {
 
     /** The same, given up as {@link #commit(Command, BooleanSupplier)} is. */
     public CommitResult rollBack(RollbackCommand request, BooleanSupplier abandoned) {
+        return rollBack(request, null, abandoned);
+    }
+
+    /** The same as a confirmed commit, unless {@code confirmation} is null. */
+    public CommitResult rollBack(
+            RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
         for (int i = 0; i < settings.preparationsMax(); i++) {
             try {
-                return tryToRollBack(request, abandoned);
+                return tryToRollBack(request, confirmation, abandoned);
             } catch (FailureException e) {
                 if (!(e.failure() instanceof Failure.Conflict)) {
                     throw e;
@@ -375,14 +406,16 @@ public final class TransactionService implements AutoCloseable {
                 // Somebody changed a target just now. Whether that is in the way is looked at again.
             }
         }
-        return tryToRollBack(request, abandoned);
+        return tryToRollBack(request, confirmation, abandoned);
     }
 
-    private CommitResult tryToRollBack(RollbackCommand request, BooleanSupplier abandoned) {
+    private CommitResult tryToRollBack(
+            RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
         var key = IdempotencyKey.of(request);
         Optional<CommitResult> earlier = key.isNone() ? Optional.empty() : earlier(request.principal(), key.text());
         if (earlier.isEmpty()) {
-            CommitResult result = commit(undoing(request), key, AuditEvent.Action.ROLLBACK, abandoned);
+            CommitResult result =
+                    commit(undoing(request).awaiting(confirmation), key, AuditEvent.Action.ROLLBACK, abandoned);
             Rollback.noteUndone(request.index(), result, store);
             return result;
         }
@@ -430,7 +463,10 @@ public final class TransactionService implements AutoCloseable {
         // Without the target: the readers of every other target of the transaction see the comment, too.
         String reason = "a backend refused transaction " + refusal.index();
         try {
-            CommitResult undone = rollBack(RollbackCommand.automatic(principal, refusal.index(), reason), () -> false);
+            CommitResult undone = confirmedCommits
+                    .undoRefused(principal, refusal.index())
+                    .orElseGet(
+                            () -> rollBack(RollbackCommand.automatic(principal, refusal.index(), reason), () -> false));
             return new Failure.Refused(refusal.target(), refusal.index(), refusal.message(), undone.index());
         } catch (FailureException e) {
             String why = refusal.message() + "; it could not be undone: "

@@ -1,12 +1,15 @@
 package dev.trimtab.app.rest.http;
 
+import dev.trimtab.core.command.Confirmation;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a change is to be made, as its headers and its query say.
@@ -14,6 +17,7 @@ import java.util.stream.Stream;
  * @param patience how long to wait for the backends; empty for not at all
  * @param requestsApproval whether a change that needs a second person becomes a request for approval
  * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
+ * @param confirmation null unless the change is undone if nobody confirms it in time
  * @param abandoned whether the client has left, so that nobody waits for the answer
  */
 public record WriteOptions(
@@ -23,8 +27,10 @@ public record WriteOptions(
         boolean requestsApproval,
         Optional<Duration> patience,
         boolean undoIfRefused,
+        @Nullable Confirmation confirmation,
         BooleanSupplier abandoned) {
-    public static final Set<String> PARAMETERS = Set.of("dry-run", "comment", "undo-if-refused");
+    public static final String CONFIRM_WITHIN = "confirm-within";
+    public static final Set<String> PARAMETERS = Set.of("dry-run", "comment", "undo-if-refused", CONFIRM_WITHIN);
 
     /** The parameters of every change, and those of one kind of change. */
     public static Set<String> parametersAnd(String... others) {
@@ -51,7 +57,23 @@ public record WriteOptions(
                 preferences(header(ctx, "Prefer")).anyMatch("request-approval"::equalsIgnoreCase),
                 undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
                 undoes,
+                confirmWithin(query)
+                        .map(within -> new Confirmation(newId(), within))
+                        .orElse(null),
                 ClientPresence.of(ctx)::hasEnded);
+    }
+
+    /** The time that a commit is to wait for its confirmation. */
+    public static Optional<Duration> confirmWithin(Query query) {
+        return query.text(CONFIRM_WITHIN) == null
+                ? Optional.empty()
+                : Optional.of(
+                        Duration.ofSeconds(query.number(CONFIRM_WITHIN, 1, Confirmation.WITHIN_MAX.toSeconds(), 0)));
+    }
+
+    /** Short enough to type. It grants nothing. */
+    private static String newId() {
+        return UUID.randomUUID().toString().substring(0, 8);
     }
 
     private static String header(Context ctx, String name) {
@@ -79,15 +101,15 @@ public record WriteOptions(
     }
 
     public WriteOptions forDryRun() {
-        return new WriteOptions(comment, idempotencyKey, true, requestsApproval, patience, undoIfRefused, abandoned);
+        return new WriteOptions(comment, idempotencyKey, true, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
     }
 
     public WriteOptions waiting(Duration duration) {
         return new WriteOptions(
-                comment, idempotencyKey, dryRun, requestsApproval, Optional.of(duration), undoIfRefused, abandoned);
+                comment, idempotencyKey, dryRun, requestsApproval, Optional.of(duration), undoIfRefused, confirmation, abandoned);
     }
 
     public WriteOptions commented(String text) {
-        return new WriteOptions(text, idempotencyKey, dryRun, requestsApproval, patience, undoIfRefused, abandoned);
+        return new WriteOptions(text, idempotencyKey, dryRun, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
     }
 }

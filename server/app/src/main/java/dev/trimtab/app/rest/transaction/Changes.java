@@ -12,6 +12,7 @@ import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
@@ -20,6 +21,7 @@ import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Hands a decoded change to the transaction service, waits for backends where that was asked for, and answers. */
 public final class Changes {
@@ -50,7 +53,13 @@ public final class Changes {
 
         Command command() {
             return new Command(
-                    principal, operations, options.comment(), options.idempotencyKey(), expected, options.dryRun());
+                            principal,
+                            operations,
+                            options.comment(),
+                            options.idempotencyKey(),
+                            expected,
+                            options.dryRun())
+                    .awaiting(options.confirmation());
         }
     }
 
@@ -126,7 +135,7 @@ public final class Changes {
                 new RollbackCommand(principal, index, options.comment(), options.idempotencyKey(), options.dryRun());
         CommitResult result = orRequest(
                 options,
-                () -> services.transactions().rollBack(request, options.abandoned()),
+                () -> services.transactions().rollBack(request, options.confirmation(), options.abandoned()),
                 () -> services.approvals().request(services.transactions().undoing(request)));
         return undoneIfRefused(principal, result, options);
     }
@@ -160,8 +169,23 @@ public final class Changes {
         ObjectNode body = body(result, targets);
         if (options.dryRun()) {
             addPreviews(principal, result.targets(), body);
+        } else {
+            pendingCommit(principal, result, options.confirmation())
+                    .ifPresent(commit -> body.set("pending-commit", PendingCommitResource.json(commit)));
         }
         ctx.status(pending ? 202 : status).contentType(Media.JSON.type()).result(Json.bytes(body));
+    }
+
+    /** A request that is sent again finds the commit of the first one by its transaction. */
+    private Optional<PendingCommit> pendingCommit(
+            Principal principal, CommitResult result, @Nullable Confirmation wanted) {
+        return wanted == null
+                ? Optional.empty()
+                : services.transactions().confirmedCommits().all(principal).stream()
+                        .filter(commit -> result.index() > 0
+                                ? commit.transaction() == result.index()
+                                : commit.id().equals(wanted.id()))
+                        .findFirst();
     }
 
     /** Adds what the adapters would do for changes that are not committed, if they tell. */
@@ -219,3 +243,4 @@ public final class Changes {
         return body;
     }
 }
+// imports

@@ -1,0 +1,25 @@
+package dev.trimtab.cli.common;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads a time such as {@code 90s}, {@code 10m} or {@code 2h} as seconds. It needs its unit: routers count minutes, and gNMI seconds. */
+public final class Seconds implements ITypeConverter<Long> {
+    private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,5})([smh])");
+
+    @Override
+    public Long convert(String text) {
+        Matcher time = TIME.matcher(text);
+        if (!time.matches()) {
+            throw new TypeConversionException("'" + text + "' is not a time such as 90s, 10m or 2h");
+        }
+        return Long.parseLong(time.group(1))
+                * switch (time.group(2)) {
+                    case "h" -> 3600;
+                    case "m" -> 60;
+                    default -> 1;
+                };
+    }
+}

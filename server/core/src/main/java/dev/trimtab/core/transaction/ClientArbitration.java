@@ -1,0 +1,162 @@
+package dev.trimtab.core.transaction;
+
+import com.google.common.util.concurrent.Striped;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.history.EarlierTargets;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.function.Supplier;
+
+/**
+ * Master arbitration between clients: of those that have the same role at a target, only the one with the largest election id may change
+ * it. The ids are records of the store. Thread-safe. Source: gNMI master arbitration, section 3.2.
+ */
+public final class ClientArbitration {
+    private static final String KEYS = "arbitration/";
+    private static final int ROLE_MAX = 100;
+    private static final int ROLES_MAX = 64;
+
+    private final ConfigStore store;
+    private final Targets targets;
+    private final EarlierTargets earlier;
+    private final Authorizer authorizer;
+
+    /** A new master waits for the changes of the old one that are under way, so that none of them lands after its own. */
+    private final Striped<ReadWriteLock> gates = Striped.lazyWeakReadWriteLock(4096);
+
+    /**
+     * What a client claims to be.
+     *
+     * @param role empty for the default role
+     */
+    public record Claim(TargetId target, String role, BigInteger electionId) {
+        private String key() {
+            return KEYS + target + "/" + role;
+        }
+    }
+
+    /** @param made the store's last transaction then; a target that was added later is another one, whatever its name */
+    private record Election(BigInteger id, long made) {
+        static Election decode(StoredRecord record) {
+            String[] parts = new String(record.value(), StandardCharsets.UTF_8).split(" ", 2);
+            return new Election(new BigInteger(parts[0]), Long.parseLong(parts[1]));
+        }
+
+        byte[] encode() {
+            return (id + " " + made).getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    ClientArbitration(ConfigStore store, Targets targets, EarlierTargets earlier, Authorizer authorizer) {
+        this.store = store;
+        this.targets = targets;
+        this.earlier = earlier;
+        this.authorizer = authorizer;
+    }
+
+    /**
+     * Makes a change if the client is the master. A larger id than the known one makes it the master, also if its change then fails.
+     *
+     * @param isDryRun then the id is compared and not stored
+     * @throws FailureException with {@code Denied} if a client with a larger id has been seen
+     */
+    public <T> T asMaster(Principal principal, Claim claim, boolean isDryRun, Supplier<T> change) {
+        check(principal, claim);
+        ReadWriteLock gate = gates.get(claim.key());
+        if (isNewMaster(claim) && !isDryRun) {
+            holding(gate.writeLock(), () -> elect(claim));
+        }
+        return holding(gate.readLock(), () -> {
+            isNewMaster(claim);
+            return change.get();
+        });
+    }
+
+    private void check(Principal principal, Claim claim) {
+        if (claim.role().length() > ROLE_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "a role has at most " + ROLE_MAX + " characters").asException();
+        }
+        TargetId target = claim.target();
+        boolean mayWrite = authorizer.decide(principal, Action.WRITE, target).allowsAnything();
+        if (targets.find(target).isEmpty()
+                || (!mayWrite
+                        && !authorizer.decide(principal, Action.READ, target).allowsAnything())) {
+            throw Targets.notFound(target);
+        }
+        if (!mayWrite) {
+            throw new Failure.Denied(principal.subject() + " may not change target " + target).asException();
+        }
+    }
+
+    /** Refuses an id that is smaller than the known one. */
+    private boolean isNewMaster(Claim claim) {
+        BigInteger known = store.find(claim.key())
+                .filter(record -> isCurrent(record, claim.target()))
+                .map(record -> Election.decode(record).id())
+                .orElse(BigInteger.valueOf(-1));
+        if (claim.electionId().compareTo(known) < 0) {
+            throw new Failure.Denied("election id " + claim.electionId() + " is smaller than " + known
+                            + ", that of the master of target " + claim.target()
+                            + (claim.role().isEmpty() ? "" : " in the role '" + claim.role() + "'"))
+                    .asException();
+        }
+        return claim.electionId().compareTo(known) > 0;
+    }
+
+    private boolean isCurrent(StoredRecord record, TargetId target) {
+        return Election.decode(record).made() >= earlier.addedBy(target);
+    }
+
+    private Claim elect(Claim claim) {
+        while (isNewMaster(claim)) {
+            byte[] value = new Election(claim.electionId(), store.lastIndex()).encode();
+            Optional<StoredRecord> present = store.find(claim.key());
+            if (present.isEmpty()) {
+                requireRoom(claim.target());
+            }
+            store.change(List.of(present.map(record -> RecordChange.replace(record, value))
+                    .orElseGet(() -> RecordChange.create(claim.key(), value))));
+        }
+        return claim;
+    }
+
+    /** Drops the roles of removed targets on the way. */
+    private void requireRoom(TargetId target) {
+        int roles = 0;
+        for (StoredRecord record : store.records(KEYS)) {
+            var of = new TargetId(record.key().split("/", 3)[1]);
+            if (targets.find(of).isEmpty() || !isCurrent(record, of)) {
+                store.change(List.of(RecordChange.remove(record)));
+            } else if (of.equals(target)) {
+                roles++;
+            }
+        }
+        if (roles >= ROLES_MAX) {
+            throw new Failure.Malformed(
+                            Path.ROOT, "target " + target + " has " + ROLES_MAX + " roles and takes no more")
+                    .asException();
+        }
+    }
+
+    private static <T> T holding(Lock lock, Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,326 @@
+package dev.trimtab.core.transaction;
+
+import dev.trimtab.core.audit.Audit;
+import dev.trimtab.core.audit.AuditEvent;
+import dev.trimtab.core.audit.AuditEvent.Outcome;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.RecordChangedException;
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.history.EarlierTargets;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.CommitRecord.Stored;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Confirms and cancels the commits that wait for it, and undoes them at their deadlines. Thread-safe. See ADR 80. */
+public final class ConfirmedCommits {
+    private static final Logger log = LoggerFactory.getLogger(ConfirmedCommits.class);
+    private static final Principal TIMER = new Principal("rollback-timer", Set.of(), "configuration");
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    private final TransactionService transactions;
+    private final ConfigStore store;
+    private final Targets targets;
+    private final Authorizer authorizer;
+    private final Audit audit;
+    private final InstantSource clock;
+    private final CommitLocks locks;
+
+    /** By the version of the commit's record. */
+    private final Map<Long, FailedUndo> failed = new ConcurrentHashMap<>();
+
+    private record FailedUndo(FailureException reason, Instant retry) {}
+
+    ConfirmedCommits(
+            TransactionService transactions,
+            ConfigStore store,
+            Targets targets,
+            Authorizer authorizer,
+            Audit audit,
+            InstantSource clock) {
+        this.transactions = transactions;
+        this.store = store;
+        this.targets = targets;
+        this.authorizer = authorizer;
+        this.audit = audit;
+        this.clock = clock;
+        this.locks = new CommitLocks(store, targets, authorizer);
+    }
+
+    CommitLocks locks() {
+        return locks;
+    }
+
+    /** The oldest transaction that may have to be undone, for {@code Retention}. */
+    public static LongSupplier firstNeeded(ConfigStore store) {
+        return () -> CommitRecord.all(store).stream()
+                .flatMap(stored -> stored.commit().transaction(store).stream())
+                .mapToLong(Transaction::index)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Undoes each commit at its deadline, and at once if that has passed while no node was leading. */
+    public Controller timer() {
+        return Periodic.onLeader("rollback-timer", POLL, this::undoOverdue).startingNow();
+    }
+
+    /** Those of which the principal may see a target, the nearest deadline first. */
+    public List<PendingCommit> all(Principal principal) {
+        return CommitRecord.all(store).stream()
+                .map(stored -> seen(principal, stored))
+                .filter(pending -> !pending.targets().isEmpty())
+                .sorted(Comparator.comparing(PendingCommit::deadline))
+                .toList();
+    }
+
+    /** Refuses with {@code FailedPrecondition} while a commit locks a target that the principal may see. */
+    public void requireUnlocked(Principal principal, TargetId target) {
+        if (maySee(principal, target)) {
+            locks.requireUnlocked(principal, target);
+        }
+    }
+
+    /**
+     * Keeps the change, and unlocks its targets. After the deadline, only a commit that cannot be undone can be confirmed.
+     *
+     * @param target any that it locks; null if only one commit has this id
+     * @throws FailureException with {@code FailedPrecondition} if no such commit waits, {@code Malformed} if the target waits for one
+     *     with another id, {@code Denied} if the principal may not decide on it
+     */
+    public void confirm(Principal principal, String id, @Nullable TargetId target) {
+        decide(principal, "confirm", id, target, stored -> stored.removal(store));
+    }
+
+    /** Sets the deadline anew, counted from now. Fails as {@link #confirm} does. */
+    public PendingCommit extend(Principal principal, Confirmation wanted, @Nullable TargetId target) {
+        Instant deadline = clock.instant().plus(wanted.within());
+        decide(principal, "extend", wanted.id(), target, stored -> List.of(stored.withDeadline(deadline)));
+        return seen(principal, find(principal, wanted.id(), target));
+    }
+
+    /** Undoes the change now. Fails as {@link #confirm} does, or as the undo does. */
+    public CommitResult cancel(Principal principal, String id, @Nullable TargetId target) {
+        try {
+            return undo(allowed(principal, "cancel", id, target), principal, "was cancelled");
+        } catch (RecordChangedException _) {
+            return cancel(principal, id, target);
+        } catch (FailureException e) {
+            throw new VisibleFailures(authorizer).of(principal, e);
+        }
+    }
+
+    /** Undoes a transaction that a backend has refused, if it waits for its confirmation. */
+    Optional<CommitResult> undoRefused(Principal principal, long index) {
+        return CommitRecord.all(store).stream()
+                .filter(stored -> index(stored.commit().transaction(store)) == index)
+                .findFirst()
+                .map(stored -> undo(stored, principal, "was refused by a backend"));
+    }
+
+    private void decide(
+            Principal principal,
+            String verb,
+            String id,
+            @Nullable TargetId target,
+            Function<Stored, List<RecordChange>> changes) {
+        Stored stored;
+        do {
+            stored = allowed(principal, verb, id, target);
+            if (isOverdue(stored) && !failed.containsKey(stored.record().version()) && expire(stored)) {
+                throw new Failure.FailedPrecondition("commit '" + id + "' was not confirmed in time, and is undone")
+                        .asException();
+            }
+        } while (!store.change(changes.apply(stored)));
+        note(principal, verb, stored.commit(), Outcome.DONE);
+    }
+
+    private Stored allowed(Principal principal, String verb, String id, @Nullable TargetId target) {
+        Stored stored = find(principal, id, target);
+        CommitRecord commit = stored.commit();
+        if (!mayDecide(principal, commit, commit.transaction(store))) {
+            note(principal, verb, commit, Outcome.DENIED);
+            throw new Failure.Denied(principal.subject() + " may not " + verb + " commit '" + id
+                            + "': that needs the right to make its changes")
+                    .asException();
+        }
+        return stored;
+    }
+
+    private Stored find(Principal principal, String id, @Nullable TargetId target) {
+        List<Stored> waiting = CommitRecord.all(store).stream()
+                .filter(stored -> stored.commit().locked().stream()
+                        .anyMatch(one -> (target == null || one.equals(target)) && maySee(principal, one)))
+                .toList();
+        List<Stored> named = waiting.stream()
+                .filter(stored -> stored.commit().id().equals(id))
+                .toList();
+        if (named.size() == 1) {
+            return named.getFirst();
+        }
+        if (named.size() > 1) {
+            throw malformed(named.size() + " commits have the id '" + id + "'; name a target of the one you mean");
+        }
+        if (target != null && !waiting.isEmpty()) {
+            throw malformed("the commit that target " + target + " waits for does not have the id '" + id + "'");
+        }
+        throw new Failure.FailedPrecondition("no commit '" + id + "' waits for confirmation"
+                        + (target == null ? "" : " at target " + target) + "; it may be confirmed or undone already")
+                .asException();
+    }
+
+    /** The author may, unless the commit has taken their rights away. Others need the right to make all its changes. */
+    private boolean mayDecide(Principal principal, CommitRecord commit, Optional<Transaction> transaction) {
+        boolean isAuthor = principal.subject().equals(commit.author());
+        Map<TargetId, TargetChange> changes =
+                transaction.map(Transaction::targets).orElse(Map.of());
+        return (changes.isEmpty() ? commit.locked() : changes.keySet()).stream().allMatch(target -> {
+            PolicyDecision decision = authorizer.decide(principal, Action.WRITE, target);
+            TargetChange change = changes.get(target);
+            if (isAuthor || change == null) {
+                return decision.allowsAnything()
+                        || (isAuthor && !target.equals(TargetId.SYSTEM) && changes.containsKey(TargetId.SYSTEM));
+            }
+            return change.migrated().isPresent()
+                    ? decision.allows(Path.ROOT)
+                    : change.edits().stream().allMatch(edit -> decision.allows(Annotations.governed(edit.path())));
+        });
+    }
+
+    private boolean maySee(Principal principal, TargetId target) {
+        return authorizer.decide(principal, Action.READ, target).allowsAnything()
+                || authorizer.decide(principal, Action.WRITE, target).allowsAnything();
+    }
+
+    private PendingCommit seen(Principal principal, Stored stored) {
+        CommitRecord commit = stored.commit();
+        Optional<Transaction> transaction = commit.transaction(store);
+        List<TargetId> visible =
+                commit.locked().stream().filter(one -> maySee(principal, one)).toList();
+        FailedUndo failure = failed.get(stored.record().version());
+        return new PendingCommit(
+                commit.id(),
+                index(transaction),
+                commit.author(),
+                commit.deadline(),
+                visible,
+                mayDecide(principal, commit, transaction),
+                failure == null ? "" : problem(principal, failure.reason()));
+    }
+
+    /** The reason may name any target. */
+    private String problem(Principal principal, FailureException reason) {
+        return EarlierTargets.areShownTo(principal, authorizer)
+                ? new VisibleFailures(authorizer)
+                        .of(principal, reason)
+                        .failure()
+                        .message()
+                : "the undo is refused; an administrator sees why";
+    }
+
+    private void undoOverdue() {
+        List<Stored> all = CommitRecord.all(store);
+        failed.keySet()
+                .retainAll(all.stream().map(one -> one.record().version()).toList());
+        for (Stored stored : all) {
+            FailedUndo last = failed.get(stored.record().version());
+            if (isOverdue(stored) && (last == null || !clock.instant().isBefore(last.retry()))) {
+                expire(stored);
+            }
+        }
+    }
+
+    private boolean isOverdue(Stored stored) {
+        return !clock.instant().isBefore(stored.commit().deadline());
+    }
+
+    /** Returns whether it has undone the commit. Otherwise the targets stay locked, and the timer tries again. */
+    private boolean expire(Stored stored) {
+        try {
+            undo(stored, TIMER, "was not confirmed in time");
+            return true;
+        } catch (RecordChangedException _) {
+            return false; // somebody has decided on it just now
+        } catch (FailureException e) {
+            var failure = new FailedUndo(e, clock.instant().plus(RETRY));
+            if (failed.put(stored.record().version(), failure) == null) {
+                log.atError()
+                        .addKeyValue("commit", stored.commit().id())
+                        .addKeyValue("targets", stored.commit().locked())
+                        .addKeyValue("reason", e.failure().message())
+                        .log("a commit that was not confirmed cannot be undone; trying again");
+            }
+            return false;
+        }
+    }
+
+    /** Asks for no rights: the commit may have taken them away, which is one reason to undo it. */
+    private CommitResult undo(Stored stored, Principal by, String why) {
+        List<RecordChange> removal = stored.removal(store);
+        Transaction transaction = stored.commit().transaction(store).orElse(null);
+        if (transaction == null) {
+            if (!store.change(removal)) {
+                throw new RecordChangedException(stored.record().key());
+            }
+            return new CommitResult(0, clock.instant(), Map.of());
+        }
+        transactions.awaitLog();
+        try {
+            Rollback rollback = Rollback.of(transaction, targets);
+            rollback.requireNoConflict(_ -> false);
+            String comment = "transaction " + transaction.index() + " " + why;
+            Command command = rollback.command(RollbackCommand.automatic(by, transaction.index(), comment));
+            CommitResult result = transactions.commitUndo(command.with(removal));
+            Rollback.noteUndone(transaction.index(), result, store);
+            return result;
+        } catch (FailureException e) {
+            boolean isSame = store.find(stored.record().key())
+                    .filter(present -> present.version() == stored.record().version())
+                    .isPresent();
+            throw isSame ? e : new RecordChangedException(stored.record().key());
+        }
+    }
+
+    private void note(Principal principal, String verb, CommitRecord commit, Outcome outcome) {
+        String what = verb + " commit '" + commit.id() + "' of " + commit.anchor();
+        audit.record(new AuditEvent(principal, AuditEvent.Action.CHANGE, what, outcome));
+    }
+
+    private static long index(Optional<Transaction> transaction) {
+        return transaction.map(Transaction::index).orElse(0L);
+    }
+
+    private static FailureException malformed(String message) {
+        return new Failure.Malformed(Path.ROOT, message).asException();
+    }
+}
