@@ -51,6 +51,16 @@ def change(client):
     }
 
 
+def qualified(client):
+    """pygnmi sends the module of the first element as the origin."""
+    path = "/onf-traffic-class:traffic-class[traffic-class-id=silver]"
+    client.set(target="acme", encoding="json_ietf", update=[(path, {"qci": 4})])
+    once = list(client.subscribe2(subscribe=subscription(path, "once"), target="acme"))
+    read = client.get(path=[path, "rfc7951:" + path], target="acme", encoding="json_ietf")
+    client.set(target="acme", encoding="json_ietf", delete=[path])
+    return {"once": once, "read": read, "after": client.get(path=["/traffic-class"], target="acme", encoding="json_ietf")}
+
+
 def refused(client):
     """Two rules are broken in one request."""
     return client.set(target="acme", encoding="json_ietf", update=[(GOLD, {"qci": 0, "arp": 16})])

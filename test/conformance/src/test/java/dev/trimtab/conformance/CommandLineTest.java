@@ -81,6 +81,21 @@ class CommandLineTest {
     }
 
     @Test
+    void changeWaitsForItsConfirmation() throws IOException {
+        String leaf = "/traffic-class[traffic-class-id=trial]/qci";
+        Program.Outcome made = trimtab.run("set", "-t", "acme", leaf, "4", "--confirm-within", "10m");
+        String id = json("pending").at("/commits/0/id").asText();
+
+        assertThat(made.out()).contains("unless you run: trimtab pending confirm " + id);
+        assertThat(trimtab.run("pending", "extend", id, "--confirm-within", "1h").out()).contains("waits until");
+        assertThat(trimtab.run("pending", "confirm", id).out()).contains("is confirmed");
+        id = json("set", "-t", "acme", leaf, "5", "--confirm-within", "600s").at("/pending-commit/id").asText();
+        assertThat(trimtab.run("pending", "cancel", id).out()).contains("is undone by transaction");
+        assertThat(trimtab.run("get", "-t", "acme", leaf).out().strip()).isEqualTo("4");
+        assertThat(trimtab.run("delete", "-t", "acme", leaf, "--confirm-within", "10").exit()).isEqualTo(USAGE);
+    }
+
+    @Test
     void models() throws IOException {
         assertThat(json("models").path("models").findValuesAsText("version")).contains("2.0.0", "2.1.0", "1.0.0");
     }
@@ -496,3 +511,4 @@ class CommandLineTest {
                 .in(Map.of("TRIMTAB_SESSION", folder.resolve(file).toString()));
     }
 }
+// imports

@@ -3,6 +3,10 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Base64;
+import dev.trimtab.proto.v1.TargetRevision;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -155,7 +159,7 @@ class GnmicTest {
         Program.Outcome outcome = gnmic().run("set", "--target", "acme", "--request-file", file.toString());
 
         assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.err()).contains("code = InvalidArgument", "missing target");
+        assertThat(outcome.err()).contains("code = InvalidArgument", "missing target", "gnmi-target");
     }
 
     @Test
@@ -234,6 +238,104 @@ class GnmicTest {
     }
 
     @Test
+    void commitIsConfirmedCancelledOrUndoneAtItsDeadline() throws IOException {
+        String path = trafficClass("trial");
+        Program commit = gnmic().with("set", "--target", "acme", "-e", "json_ietf", "--commit-id", "c1");
+        Program begin = commit.with("--commit-request", "--update-path", path + "/qci", "--update-value");
+
+        json(begin.run("4"));
+        assertThat(begin.run("5").err()).contains("code = FailedPrecondition", "is locked");
+        json(commit.run("--commit-confirm"));
+        json(begin.run("5", "--rollback-duration", "1h"));
+        assertThat(qci(path)).isEqualTo(5);
+        json(commit.run("--commit-cancel"));
+        assertThat(qci(path)).isEqualTo(4);
+        json(begin.run("6"));
+        json(commit.run("--rollback-duration", "1s"));
+
+        await().atMost(PATIENCE).until(() -> qci(path) == 4);
+    }
+
+    @Test
+    void unionReplace() throws IOException {
+        String path = trafficClass("united");
+        set("--update-path", path, "--update-value", "{\"pdb\": 20}");
+
+        JsonNode answer = set("--union-replace-path", path, "--union-replace-value", "{\"qci\": 4}", "--union-replace-path", path + "/arp", "--union-replace-value", "3");
+
+        assertThat(answer.at("/results/1/operation").asText()).isEqualTo("UNION_REPLACE");
+        assertThat(read(path).toString()).contains("qci\":4", "arp\":3").doesNotContain("pdb\":20");
+    }
+
+    @Test
+    void masterArbitration() throws IOException {
+        String request = """
+                prefix { target: "acme" }
+                extension { master_arbitration { role { id: "slices" } election_id { low: %d } } }
+                """;
+        Path master = Files.writeString(folder.resolve("master.textproto"), request.formatted(7));
+        Path deposed = Files.writeString(folder.resolve("deposed.textproto"), request.formatted(6));
+
+        json("set", "--set-proto-request-file", master.toString());
+
+        assertThat(gnmic().run("set", "--set-proto-request-file", deposed.toString()).err()).contains("code = PermissionDenied", "smaller than 7");
+    }
+
+    @Test
+    void history() throws IOException {
+        String leaf = trafficClass("past") + "/qci";
+        List<String> times = new ArrayList<>();
+        for (String qci : List.of("4", "5", "6")) {
+            times.add(set("--update-path", leaf, "--update-value", qci).path("timestamp").asText());
+        }
+        Program subscribe = gnmic().with("subscribe", "--target", "acme", "--path", leaf, "-e", "proto", "--format", "flat");
+
+        assertThat(subscribe.run("--mode", "once", "--history-snapshot", times.get(1)).out().strip()).isEqualTo(leaf + ": 5");
+        assertThat(streamed(subscribe.with("--history-start", times.get(1), "--history-end", times.get(2)), leaf + ": 5"))
+                .contains(leaf + ": 4")
+                .doesNotContain(leaf + ": 6");
+    }
+
+    @Test
+    void expectedRevisionAndResume() throws IOException {
+        String leaf = trafficClass("resumed") + "/qci";
+        set("--update-path", leaf, "--update-value", "4");
+        String encoded = json("get", "--target", "acme", "--path", leaf, "-H", "trimtab-revisions=true", "--format", "protojson").findValue("msg").asText();
+        long revision = TargetRevision.parseFrom(Base64.getDecoder().decode(encoded)).getRevision();
+        Program expecting = gnmic().with("set", "--target", "acme", "-H", "trimtab-expected-revision=" + revision, "--update-path", leaf, "--update-value");
+
+        json(expecting.run("5"));
+
+        assertThat(expecting.run("6").err()).contains("code = Aborted");
+        set("--update-path", leaf, "--update-value", "7");
+        Program resume = gnmic().with("subscribe", "--target", "acme", "--path", leaf, "-e", "proto", "--format", "flat", "-H", "trimtab-resume-after=" + revision);
+        assertThat(streamed(resume, leaf + ": 7")).contains(leaf + ": 5").doesNotContain(leaf + ": 4");
+    }
+
+    @Test
+    void moduleOrRfc7951AsOrigin() throws IOException {
+        for (String origin : List.of("onf-traffic-class:", "rfc7951:")) {
+            assertThat(qci(origin + VIDEO)).isEqualTo(2);
+        }
+    }
+
+    /** What a stream has printed when {@code last} is there. gnmic does not end by itself: it subscribes again. */
+    private static String streamed(Program subscribe, String last) throws IOException {
+        Path printed = Files.createTempFile(folder, "stream", ".out");
+        Process process = subscribe.startInto(printed);
+        try {
+            return await().atMost(PATIENCE).until(() -> Files.readString(printed), text -> text.contains(last));
+        } finally {
+            process.destroy();
+            process.onExit().join();
+        }
+    }
+
+    private static int qci(String path) throws IOException {
+        return json("get", "--target", "acme", "--path", path, "-e", "json_ietf").findValue("onf-traffic-class:qci").asInt();
+    }
+
+    @Test
     void wrongPassword() {
         Program.Outcome outcome = gnmic("wrong").run("capabilities");
 
@@ -272,3 +374,4 @@ class GnmicTest {
         return installed.with("-a", server.gnmiAddress(), "--insecure", "-u", "admin", "-p", password);
     }
 }
+// imports

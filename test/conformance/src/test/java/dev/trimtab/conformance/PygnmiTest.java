@@ -78,6 +78,15 @@ class PygnmiTest {
     }
 
     @Test
+    void pathWithItsModule() throws IOException {
+        JsonNode steps = run("qualified");
+
+        assertThat(steps.path("read").findValuesAsText("onf-traffic-class:qci")).as("%s", steps).containsExactly("4", "4");
+        assertThat(steps.path("once").toString()).contains("silver]/qci");
+        assertThat(steps.path("after").toString()).contains("video").doesNotContain("silver");
+    }
+
+    @Test
     void getOfNothing() throws IOException {
         assertThat(run("get_absent").path("code").asText()).isEqualTo("NOT_FOUND");
     }
@@ -150,3 +159,4 @@ class PygnmiTest {
         return JSON.readTree(outcome.out());
     }
 }
+// imports

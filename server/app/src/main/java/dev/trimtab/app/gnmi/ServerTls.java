@@ -19,13 +19,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Makes a server's credentials of files, and looks again and again whether the files have changed. */
 final class ServerTls implements AutoCloseable {
-    private static final long AUTHORITIES_MINUTES = 1;
 
     private final Duration pause;
     private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("trimtab-tls").factory());
 
-    /** @param pause between two looks at the server's own certificate and key */
+    /** @param pause between two looks at the files */
     ServerTls(Duration pause) {
         this.pause = pause;
     }
@@ -73,7 +72,7 @@ final class ServerTls implements AutoCloseable {
         var manager = AdvancedTlsX509TrustManager.newBuilder()
                 .setVerification(AdvancedTlsX509TrustManager.Verification.CERTIFICATE_ONLY_VERIFICATION)
                 .build();
-        manager.updateTrustCredentials(authorities.toFile(), AUTHORITIES_MINUTES, TimeUnit.MINUTES, looks);
+        manager.updateTrustCredentials(authorities.toFile(), pause.toNanos(), TimeUnit.NANOSECONDS, looks);
         return manager;
     }
 
@@ -82,3 +81,4 @@ final class ServerTls implements AutoCloseable {
         looks.shutdownNow();
     }
 }
+// imports

@@ -3,6 +3,7 @@ package dev.trimtab.app.gnmi;
 import static dev.trimtab.app.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.DisplayName;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.ModelData;
 import io.grpc.Status.Code;
@@ -51,6 +52,23 @@ class AddedModelsTest {
     }
 
     @Test
+    @DisplayName("CAP-5: modules that augment or deviate are listed, and a submodule is part of its module")
+    void capabilitiesListAugmentingAndDeviatingModules() {
+        client.update("system", "/system/models/model[name=fan][version=1.0.0]", """
+                {"source":[
+                 {"file-name":"fan.yang","implemented":true,
+                  "text":"module fan { namespace urn:fan; prefix f; include fan-motor; container fan { leaf lamp { type boolean; } } }"},
+                 {"file-name":"fan-motor.yang","implemented":true,
+                  "text":"submodule fan-motor { belongs-to fan { prefix f; } leaf rpm { type uint16; } }"},
+                 {"file-name":"fan-timer.yang","implemented":true,
+                  "text":"module fan-timer { namespace urn:t; prefix t; import fan { prefix f; } augment /f:fan { leaf timer { type uint8; } } }"},
+                 {"file-name":"fan-plain.yang","implemented":true,
+                  "text":"module fan-plain { namespace urn:p; prefix p; import fan { prefix f; } deviation /f:fan/f:lamp { deviate not-supported; } }"}]}""");
+
+        assertThat(modules()).contains("fan", "fan-timer", "fan-plain").doesNotContain("fan-motor");
+    }
+
+    @Test
     void whoMayNotWriteAddsNoModel() {
         try (GnmiClient reader = fixture.client(GnmiFixture.READER);
                 GnmiClient nobody = fixture.client(GnmiFixture.NOBODY)) {
@@ -66,3 +84,4 @@ class AddedModelsTest {
                 .toList();
     }
 }
+// imports

@@ -49,6 +49,19 @@ class AuthTest extends GnmiTest {
                 () -> gNMIGrpc.newBlockingStub(client.channel).capabilities(CapabilityRequest.getDefaultInstance()));
     }
 
+    @Test
+    @DisplayName("TLS-6: the stream of a user who is withdrawn ends, also while nothing changes")
+    void endsTheStreamOfAWithdrawnUser() {
+        try (GnmiClient reader = fixture.client(GnmiFixture.READER)) {
+            Stream stream = Stream.open(reader, Stream.request(Stream.list(target, dev.trimtab.proto.gnmi.SubscriptionList.Mode.STREAM, "/box")));
+            stream.untilSync();
+
+            fixture.withdrawn.add("reader");
+
+            assertThat(stream.end().getCode()).isEqualTo(Code.UNAUTHENTICATED);
+        }
+    }
+
     private void capabilities(String authorization) {
         var metadata = new Metadata();
         metadata.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), authorization);
@@ -68,3 +81,4 @@ class AuthTest extends GnmiTest {
         assertThat(client.read(target, "/box/size")).isEqualTo("10");
     }
 }
+// imports

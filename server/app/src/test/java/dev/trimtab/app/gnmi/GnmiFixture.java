@@ -1,5 +1,6 @@
 package dev.trimtab.app.gnmi;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.telemetry.Instruments;
@@ -74,6 +75,9 @@ final class GnmiFixture implements AutoCloseable {
     /** Of the newest call, as the server sees it. */
     volatile Context call = Context.ROOT;
 
+    /** Users who are no longer let in. */
+    final Set<String> withdrawn = ConcurrentHashMap.newKeySet();
+
     private final Supervised timer;
     private final ChangeFeed feed;
     private final Southbound southbound;
@@ -127,7 +131,7 @@ final class GnmiFixture implements AutoCloseable {
 
     private Principal authenticate(Credentials credentials, Origin origin) {
         call = Context.current();
-        if (credentials instanceof Credentials.Basic(String user, String password) && password.equals("right")) {
+        if (credentials instanceof Credentials.Basic(String user, String password) && password.equals("right") && !withdrawn.contains(user)) {
             return new Principal(user, Set.of(), "password", origin);
         }
         throw new Failure.Unauthenticated("name and password are wrong").asException();
@@ -154,3 +158,4 @@ final class GnmiFixture implements AutoCloseable {
         transactions.close();
     }
 }
+// imports

@@ -217,4 +217,3 @@ class RevisionsTest extends GnmiTest {
         return client.blocking.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(metadata));
     }
 }
-// imports
