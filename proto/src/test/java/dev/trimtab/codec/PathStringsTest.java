@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.proto.gnmi.PathElem;
+import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-// imports
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The text form of paths. Source: gNMI path strings. */
 class PathStringsTest {
@@ -39,7 +44,15 @@ class PathStringsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/a[k=\\]], ]", "/a[k=[], [", "/a[k=[\\\\\\]], [\\]", "/a[k=eth1/2/3], eth1/2/3", "/a[k=x\\=y], x=y", "/a[k==y], =y", "/a[k=x\\/y]/, x/y"})
+    @CsvSource({
+        "/a[k=\\]], ]",
+        "/a[k=[], [",
+        "/a[k=[\\\\\\]], [\\]",
+        "/a[k=eth1/2/3], eth1/2/3",
+        "/a[k=x\\=y], x=y",
+        "/a[k==y], =y",
+        "/a[k=x\\/y]/, x/y"
+    })
     @DisplayName("STR-4, STR-5: brackets, slashes and equals signs within keys")
     void readsKeys(String text, String key) {
         assertThat(Path.parse(text)).isEqualTo(entry(key));
@@ -56,9 +69,12 @@ class PathStringsTest {
     @DisplayName("STR-6: parsing what was printed gives the same path")
     void parsesWhatItPrints() {
         var random = new Random(6);
-        int[] characters = ("[]\\/=\n\r unU0*ä" + Character.toString(0x1F600)).codePoints().toArray();
+        int[] characters =
+                ("[]\\/=\n\r unU0*ä" + Character.toString(0x1F600)).codePoints().toArray();
         for (int i = 0; i < 10_000; i++) {
-            int[] key = random.ints(random.nextInt(8), 0, characters.length).map(at -> characters[at]).toArray();
+            int[] key = random.ints(random.nextInt(8), 0, characters.length)
+                    .map(at -> characters[at])
+                    .toArray();
             Path path = entry(new String(key, 0, key.length)).child("b");
 
             assertThat(Path.parse(path.toString())).isEqualTo(path);

@@ -87,12 +87,18 @@ class CommandLineTest {
         String id = json("pending").at("/commits/0/id").asText();
 
         assertThat(made.out()).contains("unless you run: trimtab pending confirm " + id);
-        assertThat(trimtab.run("pending", "extend", id, "--confirm-within", "1h").out()).contains("waits until");
+        assertThat(trimtab.run("pending", "extend", id, "--confirm-within", "1h")
+                        .out())
+                .contains("waits until");
         assertThat(trimtab.run("pending", "confirm", id).out()).contains("is confirmed");
-        id = json("set", "-t", "acme", leaf, "5", "--confirm-within", "600s").at("/pending-commit/id").asText();
+        id = json("set", "-t", "acme", leaf, "5", "--confirm-within", "600s")
+                .at("/pending-commit/id")
+                .asText();
         assertThat(trimtab.run("pending", "cancel", id).out()).contains("is undone by transaction");
         assertThat(trimtab.run("get", "-t", "acme", leaf).out().strip()).isEqualTo("4");
-        assertThat(trimtab.run("delete", "-t", "acme", leaf, "--confirm-within", "10").exit()).isEqualTo(USAGE);
+        assertThat(trimtab.run("delete", "-t", "acme", leaf, "--confirm-within", "10")
+                        .exit())
+                .isEqualTo(USAGE);
     }
 
     @Test
@@ -511,4 +517,3 @@ class CommandLineTest {
                 .in(Map.of("TRIMTAB_SESSION", folder.resolve(file).toString()));
     }
 }
-// imports

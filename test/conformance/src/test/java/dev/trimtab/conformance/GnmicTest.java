@@ -3,16 +3,16 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Base64;
-import dev.trimtab.proto.v1.TargetRevision;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.proto.v1.TargetRevision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -261,7 +261,15 @@ class GnmicTest {
         String path = trafficClass("united");
         set("--update-path", path, "--update-value", "{\"pdb\": 20}");
 
-        JsonNode answer = set("--union-replace-path", path, "--union-replace-value", "{\"qci\": 4}", "--union-replace-path", path + "/arp", "--union-replace-value", "3");
+        JsonNode answer = set(
+                "--union-replace-path",
+                path,
+                "--union-replace-value",
+                "{\"qci\": 4}",
+                "--union-replace-path",
+                path + "/arp",
+                "--union-replace-value",
+                "3");
 
         assertThat(answer.at("/results/1/operation").asText()).isEqualTo("UNION_REPLACE");
         assertThat(read(path).toString()).contains("qci\":4", "arp\":3").doesNotContain("pdb\":20");
@@ -278,7 +286,9 @@ class GnmicTest {
 
         json("set", "--set-proto-request-file", master.toString());
 
-        assertThat(gnmic().run("set", "--set-proto-request-file", deposed.toString()).err()).contains("code = PermissionDenied", "smaller than 7");
+        assertThat(gnmic().run("set", "--set-proto-request-file", deposed.toString())
+                        .err())
+                .contains("code = PermissionDenied", "smaller than 7");
     }
 
     @Test
@@ -286,12 +296,20 @@ class GnmicTest {
         String leaf = trafficClass("past") + "/qci";
         List<String> times = new ArrayList<>();
         for (String qci : List.of("4", "5", "6")) {
-            times.add(set("--update-path", leaf, "--update-value", qci).path("timestamp").asText());
+            times.add(set("--update-path", leaf, "--update-value", qci)
+                    .path("timestamp")
+                    .asText());
         }
-        Program subscribe = gnmic().with("subscribe", "--target", "acme", "--path", leaf, "-e", "proto", "--format", "flat");
+        Program subscribe =
+                gnmic().with("subscribe", "--target", "acme", "--path", leaf, "-e", "proto", "--format", "flat");
 
-        assertThat(subscribe.run("--mode", "once", "--history-snapshot", times.get(1)).out().strip()).isEqualTo(leaf + ": 5");
-        assertThat(streamed(subscribe.with("--history-start", times.get(1), "--history-end", times.get(2)), leaf + ": 5"))
+        assertThat(subscribe
+                        .run("--mode", "once", "--history-snapshot", times.get(1))
+                        .out()
+                        .strip())
+                .isEqualTo(leaf + ": 5");
+        assertThat(streamed(
+                        subscribe.with("--history-start", times.get(1), "--history-end", times.get(2)), leaf + ": 5"))
                 .contains(leaf + ": 4")
                 .doesNotContain(leaf + ": 6");
     }
@@ -300,15 +318,46 @@ class GnmicTest {
     void expectedRevisionAndResume() throws IOException {
         String leaf = trafficClass("resumed") + "/qci";
         set("--update-path", leaf, "--update-value", "4");
-        String encoded = json("get", "--target", "acme", "--path", leaf, "-H", "trimtab-revisions=true", "--format", "protojson").findValue("msg").asText();
-        long revision = TargetRevision.parseFrom(Base64.getDecoder().decode(encoded)).getRevision();
-        Program expecting = gnmic().with("set", "--target", "acme", "-H", "trimtab-expected-revision=" + revision, "--update-path", leaf, "--update-value");
+        String encoded = json(
+                        "get",
+                        "--target",
+                        "acme",
+                        "--path",
+                        leaf,
+                        "-H",
+                        "trimtab-revisions=true",
+                        "--format",
+                        "protojson")
+                .findValue("msg")
+                .asText();
+        long revision =
+                TargetRevision.parseFrom(Base64.getDecoder().decode(encoded)).getRevision();
+        Program expecting = gnmic().with(
+                        "set",
+                        "--target",
+                        "acme",
+                        "-H",
+                        "trimtab-expected-revision=" + revision,
+                        "--update-path",
+                        leaf,
+                        "--update-value");
 
         json(expecting.run("5"));
 
         assertThat(expecting.run("6").err()).contains("code = Aborted");
         set("--update-path", leaf, "--update-value", "7");
-        Program resume = gnmic().with("subscribe", "--target", "acme", "--path", leaf, "-e", "proto", "--format", "flat", "-H", "trimtab-resume-after=" + revision);
+        Program resume = gnmic().with(
+                        "subscribe",
+                        "--target",
+                        "acme",
+                        "--path",
+                        leaf,
+                        "-e",
+                        "proto",
+                        "--format",
+                        "flat",
+                        "-H",
+                        "trimtab-resume-after=" + revision);
         assertThat(streamed(resume, leaf + ": 7")).contains(leaf + ": 5").doesNotContain(leaf + ": 4");
     }
 
@@ -332,7 +381,9 @@ class GnmicTest {
     }
 
     private static int qci(String path) throws IOException {
-        return json("get", "--target", "acme", "--path", path, "-e", "json_ietf").findValue("onf-traffic-class:qci").asInt();
+        return json("get", "--target", "acme", "--path", path, "-e", "json_ietf")
+                .findValue("onf-traffic-class:qci")
+                .asInt();
     }
 
     @Test
@@ -374,4 +425,3 @@ class GnmicTest {
         return installed.with("-a", server.gnmiAddress(), "--insecure", "-u", "admin", "-p", password);
     }
 }
-// imports

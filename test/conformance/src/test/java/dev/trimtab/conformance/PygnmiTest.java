@@ -81,7 +81,9 @@ class PygnmiTest {
     void pathWithItsModule() throws IOException {
         JsonNode steps = run("qualified");
 
-        assertThat(steps.path("read").findValuesAsText("onf-traffic-class:qci")).as("%s", steps).containsExactly("4", "4");
+        assertThat(steps.path("read").findValuesAsText("onf-traffic-class:qci"))
+                .as("%s", steps)
+                .containsExactly("4", "4");
         assertThat(steps.path("once").toString()).contains("silver]/qci");
         assertThat(steps.path("after").toString()).contains("video").doesNotContain("silver");
     }
@@ -159,4 +161,3 @@ class PygnmiTest {
         return JSON.readTree(outcome.out());
     }
 }
-// imports

@@ -9,9 +9,9 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
@@ -316,6 +316,9 @@ final class InstanceExecutor {
             if (e.failure() instanceof Failure.ApprovalRequired required
                     && !required.request().isEmpty()) {
                 return sleep(now().plus(required.retryAfter()));
+            }
+            if (e instanceof TargetLockedException) {
+                return sleep(now().plus(LOCK_POLL));
             }
             if ((change.undone() != 0 || pending.effect() instanceof Effect.Call)
                     && e.failure() instanceof Failure.Conflict) {

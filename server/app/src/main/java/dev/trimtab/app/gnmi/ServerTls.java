@@ -81,4 +81,3 @@ final class ServerTls implements AutoCloseable {
         looks.shutdownNow();
     }
 }
-// imports

@@ -3,7 +3,6 @@ package dev.trimtab.app.gnmi;
 import static dev.trimtab.app.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.DisplayName;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.ModelData;
 import io.grpc.Status.Code;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Models that come and go by a Set of the target {@code system}. */
@@ -84,4 +84,3 @@ class AddedModelsTest {
                 .toList();
     }
 }
-// imports

@@ -53,7 +53,9 @@ class AuthTest extends GnmiTest {
     @DisplayName("TLS-6: the stream of a user who is withdrawn ends, also while nothing changes")
     void endsTheStreamOfAWithdrawnUser() {
         try (GnmiClient reader = fixture.client(GnmiFixture.READER)) {
-            Stream stream = Stream.open(reader, Stream.request(Stream.list(target, dev.trimtab.proto.gnmi.SubscriptionList.Mode.STREAM, "/box")));
+            Stream stream = Stream.open(
+                    reader,
+                    Stream.request(Stream.list(target, dev.trimtab.proto.gnmi.SubscriptionList.Mode.STREAM, "/box")));
             stream.untilSync();
 
             fixture.withdrawn.add("reader");
@@ -81,4 +83,3 @@ class AuthTest extends GnmiTest {
         assertThat(client.read(target, "/box/size")).isEqualTo("10");
     }
 }
-// imports

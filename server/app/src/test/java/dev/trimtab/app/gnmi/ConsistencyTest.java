@@ -6,10 +6,23 @@ import static dev.trimtab.app.gnmi.GnmiClient.setRequest;
 import static dev.trimtab.app.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.proto.gnmi.GetResponse;
+import dev.trimtab.proto.gnmi.Notification;
+import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.SubscriptionList.Mode;
+import dev.trimtab.proto.gnmi.SubscriptionMode;
 import io.grpc.Status.Code;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-// imports
 
 /** What readers and subscribers see beside several writers. */
 class ConsistencyTest extends GnmiTest {
@@ -17,26 +30,35 @@ class ConsistencyTest extends GnmiTest {
     private static final int SETS = 50;
 
     private SetResponse setBoth(int value) {
-        return client.set(setRequest(target).addUpdate(json("/box/low", "" + value)).addUpdate(json("/box/high", "" + value)).build());
+        return client.set(setRequest(target)
+                .addUpdate(json("/box/low", "" + value))
+                .addUpdate(json("/box/high", "" + value))
+                .build());
     }
 
     @Test
-    @DisplayName("GET-17, SET-20, BND-1: concurrent Sets have one order, no reader sees half of one, and each notification has its own time")
+    @DisplayName(
+            "GET-17, SET-20, BND-1: concurrent Sets have one order, no reader sees half of one, and each notification has its own time")
     void concurrentSetsHaveOneOrder() {
         setBoth(-1);
         Map<Integer, Long> times = new ConcurrentHashMap<>();
         List<Integer> order = new ArrayList<>();
-        try (Stream stream = Stream.open(client, Stream.request(Stream.list(target, Mode.STREAM, "/box/low", "/box/high")))) {
+        try (Stream stream =
+                Stream.open(client, Stream.request(Stream.list(target, Mode.STREAM, "/box/low", "/box/high")))) {
             stream.untilSync();
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 var all = CompletableFuture.allOf(IntStream.range(0, WRITERS)
                         .mapToObj(writer -> CompletableFuture.runAsync(
-                                () -> IntStream.range(writer * SETS, (writer + 1) * SETS).forEach(value -> times.put(value, setBoth(value).getTimestamp())),
+                                () -> IntStream.range(writer * SETS, (writer + 1) * SETS)
+                                        .forEach(value ->
+                                                times.put(value, setBoth(value).getTimestamp())),
                                 threads))
                         .toArray(CompletableFuture[]::new));
                 do {
-                    GetResponse read = client.get(getRequest(target, "/box/low", "/box/high").build());
-                    assertThat(read.getNotification(0).getUpdate(0).getVal()).isEqualTo(read.getNotification(1).getUpdate(0).getVal());
+                    GetResponse read = client.get(
+                            getRequest(target, "/box/low", "/box/high").build());
+                    assertThat(read.getNotification(0).getUpdate(0).getVal())
+                            .isEqualTo(read.getNotification(1).getUpdate(0).getVal());
                 } while (!all.isDone());
                 all.join();
             }
@@ -49,7 +71,10 @@ class ConsistencyTest extends GnmiTest {
             }
         }
         assertThat(order).doesNotHaveDuplicates();
-        assertThat(order.stream().collect(Collectors.groupingBy(value -> value / SETS)).values()).allSatisfy(own -> assertThat(own).isSorted());
+        assertThat(order.stream()
+                        .collect(Collectors.groupingBy(value -> value / SETS))
+                        .values())
+                .allSatisfy(own -> assertThat(own).isSorted());
         assertThat(client.read(target, "/box/low")).isEqualTo("" + order.getLast());
     }
 
@@ -65,7 +90,8 @@ class ConsistencyTest extends GnmiTest {
     @Test
     @DisplayName("SAM-4: samples keep to their grid, and a stall is not made up for")
     void samplesDoNotDrift() {
-        var path = new SubscribedPath(dev.trimtab.model.Path.ROOT, "", true, Duration.ofNanos(100), false, Duration.ZERO);
+        var path =
+                new SubscribedPath(dev.trimtab.model.Path.ROOT, "", true, Duration.ofNanos(100), false, Duration.ZERO);
         var sampler = new Sampler(0, path, 0);
         for (long due = 100; due <= 10_000; due += 100) {
             sampler.begin(due + 7);

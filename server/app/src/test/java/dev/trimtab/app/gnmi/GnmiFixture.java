@@ -1,6 +1,5 @@
 package dev.trimtab.app.gnmi;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.trimtab.app.identity.Credentials;
 import dev.trimtab.app.start.RequestMemory;
 import dev.trimtab.app.telemetry.Instruments;
@@ -39,6 +38,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A whole server behind a real socket, on the in-memory store, with a small model and Aether 2.1. */
 final class GnmiFixture implements AutoCloseable {
@@ -131,7 +131,9 @@ final class GnmiFixture implements AutoCloseable {
 
     private Principal authenticate(Credentials credentials, Origin origin) {
         call = Context.current();
-        if (credentials instanceof Credentials.Basic(String user, String password) && password.equals("right") && !withdrawn.contains(user)) {
+        if (credentials instanceof Credentials.Basic(String user, String password)
+                && password.equals("right")
+                && !withdrawn.contains(user)) {
             return new Principal(user, Set.of(), "password", origin);
         }
         throw new Failure.Unauthenticated("name and password are wrong").asException();
@@ -158,4 +160,3 @@ final class GnmiFixture implements AutoCloseable {
         transactions.close();
     }
 }
-// imports

@@ -3,19 +3,18 @@ package dev.trimtab.app.gnmi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.DisplayName;
 import dev.trimtab.codec.SetExtension;
-import dev.trimtab.proto.v1.RevisionOptions;
-import dev.trimtab.proto.gnmi.SubscribeRequest;
-import dev.trimtab.proto.gnmi.ext.Extension;
-import dev.trimtab.proto.gnmi.ext.History;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.ext.Extension;
+import dev.trimtab.proto.gnmi.ext.History;
+import dev.trimtab.proto.v1.RevisionOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** State that a backend reports, as clients of gNMI get it. */
@@ -108,16 +108,26 @@ class ReportedStateTest {
     }
 
     @Test
-    @DisplayName("NM-3, NM-5: CONFIG reads the configuration and STATE what is reported, also where that breaks the model's rules")
+    @DisplayName(
+            "NM-3, NM-5: CONFIG reads the configuration and STATE what is reported, also where that breaks the model's rules")
     void typesOfGetReadTheirOwnTree() {
         client.update(target, "/box/name", "\"a\"");
-        follower().told(List.of(), List.of(
-                new Backend.Reading(Path.parse("/shelf/book[id=x]/sequel"), new Value.Text("absent")),
-                new Backend.Reading(Path.parse("/box/state/count"), new Value.Uint(7))));
+        follower()
+                .told(
+                        List.of(),
+                        List.of(
+                                new Backend.Reading(Path.parse("/shelf/book[id=x]/sequel"), new Value.Text("absent")),
+                                new Backend.Reading(Path.parse("/box/state/count"), new Value.Uint(7))));
 
         for (var type : List.of(GetRequest.DataType.STATE, GetRequest.DataType.OPERATIONAL)) {
-            await().untilAsserted(() -> assertThat(client.get(GnmiClient.getRequest(target, "/").setType(type).build())
-                            .getNotification(0).getUpdate(0).getVal().getJsonIetfVal().toStringUtf8())
+            await().untilAsserted(() -> assertThat(client.get(GnmiClient.getRequest(target, "/")
+                                    .setType(type)
+                                    .build())
+                            .getNotification(0)
+                            .getUpdate(0)
+                            .getVal()
+                            .getJsonIetfVal()
+                            .toStringUtf8())
                     .contains("\"count\":\"7\"")
                     .doesNotContain("name"));
         }
@@ -128,13 +138,20 @@ class ReportedStateTest {
     void subscriptionThatResumesGetsThePresentStateAndTheHistoryNone() {
         long time = client.update(target, "/box/name", "\"a\"").getTimestamp();
         report(new Value.Uint(7));
-        await().ignoreExceptions().until(() -> client.read(target, "/box/state/count").contains("7"));
+        await().ignoreExceptions()
+                .until(() -> client.read(target, "/box/state/count").contains("7"));
         SubscribeRequest once = Stream.request(Stream.list(target, SubscriptionList.Mode.ONCE, "/box"));
-        var resume = SetExtension.of(RevisionOptions.newBuilder().setResumeAfter(1).build());
+        var resume =
+                SetExtension.of(RevisionOptions.newBuilder().setResumeAfter(1).build());
         var snapshot = Extension.newBuilder().setHistory(History.newBuilder().setSnapshotTime(time));
 
-        assertThat(Stream.open(client, once.toBuilder().addExtension(resume).build()).untilSync()).containsExactly("/box/state/count=7");
-        assertThat(Stream.open(client, once.toBuilder().addExtension(snapshot).build()).untilSync()).contains("/box/name=a").doesNotContain("/box/state/count=7");
+        assertThat(Stream.open(client, once.toBuilder().addExtension(resume).build())
+                        .untilSync())
+                .containsExactly("/box/state/count=7");
+        assertThat(Stream.open(client, once.toBuilder().addExtension(snapshot).build())
+                        .untilSync())
+                .contains("/box/name=a")
+                .doesNotContain("/box/state/count=7");
     }
 
     private ReportListener follower() {
@@ -145,4 +162,3 @@ class ReportedStateTest {
         follower().told(List.of(), List.of(new Backend.Reading(Path.parse("/box/state/count"), value)));
     }
 }
-// imports

@@ -4,17 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.app.TestCertificate;
+import dev.trimtab.proto.gnmi.CapabilityRequest;
+import io.grpc.ChannelCredentials;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-// imports
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** TLS as the gNMI port has it. The server has no service, so UNIMPLEMENTED says that a call came through. */
 class TransportTest {
@@ -37,7 +53,8 @@ class TransportTest {
         second = TestCertificate.make(folder, "second");
         authorities = Files.copy(first.certificate(), folder.resolve("clients.crt"));
         tls = new ServerTls(Duration.ofMillis(10));
-        server = Grpc.newServerBuilderForPort(0, tls.credentials(new GnmiSettings.Tls(own.certificate(), own.key(), authorities)))
+        server = Grpc.newServerBuilderForPort(
+                        0, tls.credentials(new GnmiSettings.Tls(own.certificate(), own.key(), authorities)))
                 .build()
                 .start();
     }
@@ -49,9 +66,14 @@ class TransportTest {
     }
 
     private static Code call(ChannelCredentials credentials) {
-        ManagedChannel channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.getPort(), credentials).build();
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.getPort(), credentials)
+                .build();
         try {
-            var _ = dev.trimtab.proto.gnmi.gNMIGrpc.newBlockingStub(channel)
+            var _ = dev.trimtab
+                    .proto
+                    .gnmi
+                    .gNMIGrpc
+                    .newBlockingStub(channel)
                     .withDeadlineAfter(20, TimeUnit.SECONDS)
                     .capabilities(CapabilityRequest.getDefaultInstance());
             return Code.OK;
@@ -65,15 +87,22 @@ class TransportTest {
     /** The client shows its certificate whatever authorities the server names. */
     private static Code callAs(TestCertificate client) throws Exception {
         var key = new io.grpc.util.AdvancedTlsX509KeyManager();
-        key.updateIdentityCredentials(client.certificate().toFile(), client.key().toFile());
-        return call(TlsChannelCredentials.newBuilder().trustManager(own.certificate().toFile()).keyManager(key).build());
+        key.updateIdentityCredentials(
+                client.certificate().toFile(), client.key().toFile());
+        return call(TlsChannelCredentials.newBuilder()
+                .trustManager(own.certificate().toFile())
+                .keyManager(key)
+                .build());
     }
 
     @Test
     @DisplayName("TLS-1: a client without TLS is refused")
     void refusesCleartext() throws IOException {
         assertThat(call(InsecureChannelCredentials.create())).isEqualTo(Code.UNAVAILABLE);
-        assertThat(call(TlsChannelCredentials.newBuilder().trustManager(own.certificate().toFile()).build())).isEqualTo(Code.UNIMPLEMENTED);
+        assertThat(call(TlsChannelCredentials.newBuilder()
+                        .trustManager(own.certificate().toFile())
+                        .build()))
+                .isEqualTo(Code.UNIMPLEMENTED);
     }
 
     @ParameterizedTest
@@ -100,7 +129,8 @@ class TransportTest {
     @ValueSource(strings = {"0301", "0302"})
     @DisplayName("TLS-1: versions 1.0 and 1.1 are refused")
     void refusesOldVersions(String version) throws IOException {
-        String hello = "1603010037" + "01000033" + version + "07".repeat(32) + "00" + "0002c009" + "0100" + "0008000a000400020017";
+        String hello = "1603010037" + "01000033" + version + "07".repeat(32) + "00" + "0002c009" + "0100"
+                + "0008000a000400020017";
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), server.getPort())) {
             socket.setSoTimeout(20_000);
             socket.getOutputStream().write(HexFormat.of().parseHex(hello));
@@ -112,7 +142,8 @@ class TransportTest {
     }
 
     @Test
-    @DisplayName("TLS-2: a certificate of another authority fails the handshake, and the authorities change while it serves")
+    @DisplayName(
+            "TLS-2: a certificate of another authority fails the handshake, and the authorities change while it serves")
     void checksClientCertificates() throws Exception {
         assertThat(callAs(first)).isEqualTo(Code.UNIMPLEMENTED);
         assertThat(callAs(second)).isEqualTo(Code.UNAVAILABLE);

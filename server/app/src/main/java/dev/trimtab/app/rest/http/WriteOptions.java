@@ -101,15 +101,24 @@ public record WriteOptions(
     }
 
     public WriteOptions forDryRun() {
-        return new WriteOptions(comment, idempotencyKey, true, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
+        return new WriteOptions(
+                comment, idempotencyKey, true, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
     }
 
     public WriteOptions waiting(Duration duration) {
         return new WriteOptions(
-                comment, idempotencyKey, dryRun, requestsApproval, Optional.of(duration), undoIfRefused, confirmation, abandoned);
+                comment,
+                idempotencyKey,
+                dryRun,
+                requestsApproval,
+                Optional.of(duration),
+                undoIfRefused,
+                confirmation,
+                abandoned);
     }
 
     public WriteOptions commented(String text) {
-        return new WriteOptions(text, idempotencyKey, dryRun, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
+        return new WriteOptions(
+                text, idempotencyKey, dryRun, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
     }
 }

@@ -151,7 +151,8 @@ public final class ChangeSetResource {
                 options.idempotencyKey(),
                 options.dryRun(),
                 query.truth("force", false),
-                options.abandoned(), options.confirmation());
+                options.abandoned(),
+                options.confirmation());
         CommitResult result = explaining(() -> Changes.orRequest(
                 options,
                 () -> sets.commit(principal, id, commit, made -> changes.undoneIfRefused(principal, made, options)),
@@ -202,4 +203,3 @@ public final class ChangeSetResource {
         ctx.contentType(Media.JSON.type()).header("Cache-Control", "no-store").result(Json.bytes(body));
     }
 }
-// imports

@@ -19,9 +19,9 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.southbound.BackendPreview;
 import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
@@ -243,4 +243,3 @@ public final class Changes {
         return body;
     }
 }
-// imports
