@@ -54,8 +54,8 @@ it('is requested by one person, approved by another, and committed by the first'
   await other.getByLabel('Your comment').fill('as agreed');
   assert.match(await other.locator('tbody tr').innerText(), /4\s+5/);
   await portal.picture(other, 'approval 1440');
-  await other.setViewportSize({ width: 360, height: 860 });
   assert.deepEqual(await findings(other), []);
+  await other.setViewportSize({ width: 360, height: 860 });
   await portal.picture(other, 'approval 360');
   await other.getByRole('button', { name: 'Approve', exact: true }).click();
 

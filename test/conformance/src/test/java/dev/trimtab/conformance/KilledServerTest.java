@@ -19,6 +19,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ class KilledServerTest {
                 ServerProcess server = start();
                 try (var clients = new Clients(server)) {
                     check(clients);
-                    writeUntilKilled(server, clients);
+                    writeUntilKilled(server, clients, kill == 0);
                 }
             }
             try (ServerProcess server = start();
@@ -120,12 +121,18 @@ class KilledServerTest {
                             "device-group":[%s]}]}]}""".formatted(coreEndpoint, String.join(",", groups), String.join(",", members)));
     }
 
-    private void writeUntilKilled(ServerProcess server, Clients clients) throws Exception {
+    /** @param awaitsEveryClient whether each has an answer first; on a slow machine none might ever get one otherwise */
+    private void writeUntilKilled(ServerProcess server, Clients clients, boolean awaitsEveryClient) throws Exception {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> running = new ArrayList<>();
             for (int client = 0; client < CLIENTS; client++) {
                 int number = client;
                 running.add(writers.submit(() -> write(server, clients, number)));
+            }
+            if (awaitsEveryClient) {
+                await().atMost(Duration.ofMinutes(2))
+                        .until(() -> running.stream().anyMatch(Future::isDone)
+                                || Arrays.stream(acknowledged).allMatch(value -> value > 0));
             }
             long life = random.nextLong(100, 1000);
             TimeUnit.MILLISECONDS.sleep(life); // the moment of the kill is what is random, nothing is waited for
