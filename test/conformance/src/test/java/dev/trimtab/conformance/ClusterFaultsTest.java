@@ -33,17 +33,19 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three processes under load, while one fault follows another. Afterwards every member has the same history, and it explains all that the clients saw.
  *
- * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run. After a failure the nodes' output stays in the folder that is printed.
+ * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, and {@code -Dtrimtab.faults.minutes=M} ends it earlier. After a failure the nodes' output stays in the folder that is printed.
  */
 @Tag("slow")
 class ClusterFaultsTest {
     private static final int ROUNDS =
             Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 200));
+    private static final Duration LONGEST = Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
     private static final Duration SETTLED = FaultyCluster.SETTLED;
     private static final String SITE = "/site[site-id=berlin]";
 
     private final Random random = new Random(SEED);
+    private int round;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -99,7 +101,8 @@ class ClusterFaultsTest {
     private void runRounds(ClusterFaults run) throws Exception {
         LocalCluster cluster = run.cluster();
         List<ClusterFaults.Fault> faults = new ArrayList<>();
-        for (int round = 0; round < ROUNDS; round++) {
+        Instant end = Instant.now().plus(LONGEST);
+        for (; round < ROUNDS && Instant.now().isBefore(end); round++) {
             if (faults.isEmpty()) {
                 faults.addAll(List.of(ClusterFaults.Fault.values()));
                 Collections.shuffle(faults, random);
@@ -137,7 +140,7 @@ class ClusterFaultsTest {
                 assertThat(clients.get("system", "/system/targets/target[name=acme]/state"))
                         .contains("sync\":\"in-sync\"");
             }
-            assertThat(core.objects(Kind.DEVICE_GROUP).keySet()).containsExactly("round-" + (ROUNDS + 1000));
+            assertThat(core.objects(Kind.DEVICE_GROUP).keySet()).containsExactly("round-" + (round + 1000));
         });
     }
 
@@ -198,3 +201,4 @@ class ClusterFaultsTest {
         assertThat(seen.violations(committed)).as("seed " + SEED).isEmpty();
     }
 }
+// imports
