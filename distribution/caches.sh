@@ -25,7 +25,7 @@ cache_server() (
     loaded=-XX:AOTConfiguration=$folder/loaded
     choose demo
     TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} -XX:AOTMode=record $loaded" \
-        "$java" "${options[@]}" -XX:TieredStopAtLevel=1 -jar "$demo_jar" --launcher "$launcher" --check ||
+        "$java" "${options[@]}" -XX:TieredStopAtLevel=1 -Dtrimtab.demo.training=true -jar "$demo_jar" --launcher "$launcher" --check ||
         true # what the server has loaded until then is still of use
     choose up
     (exec_java "${portable[@]}" -XX:AOTMode=create "$loaded" -XX:AOTCache="$folder/cache" -cp "$server_jar:$cli_jar") &&

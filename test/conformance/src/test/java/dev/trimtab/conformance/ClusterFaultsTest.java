@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterFaultsTest {
     private static final int ROUNDS =
             Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 200));
-    private static final Duration LONGEST = Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
+    private static final Duration LONGEST =
+            Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
     private static final Duration SETTLED = FaultyCluster.SETTLED;
     private static final String SITE = "/site[site-id=berlin]";
@@ -201,4 +202,3 @@ class ClusterFaultsTest {
         assertThat(seen.violations(committed)).as("seed " + SEED).isEmpty();
     }
 }
-// imports
