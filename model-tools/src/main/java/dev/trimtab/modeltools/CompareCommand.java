@@ -2,6 +2,7 @@ package dev.trimtab.modeltools;
 
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
+import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.modeltools.compatibility.CompatibilityReport;
@@ -113,7 +114,9 @@ final class CompareCommand implements Callable<Integer> {
     private LoadedModel load(Path folder, String version) {
         try {
             var id = new ModelId("model", version);
-            return LoadedModel.load(new ModelDescription(id, folder.toString(), ModelFolder.read(folder, imports)));
+            return LoadedModel.load(
+                    new ModelDescription(id, folder.toString(), ModelFolder.read(folder, imports)),
+                    new LoadChecks(LoadChecks.NODES_DEFAULT, false));
         } catch (ModelLoadException | IllegalArgumentException e) {
             throw new WrongInputException(folder + ": " + e.getMessage(), e);
         }

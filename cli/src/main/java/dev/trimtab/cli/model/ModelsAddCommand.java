@@ -65,6 +65,17 @@ final class ModelsAddCommand implements Callable<Integer> {
             })
     private Set<String> preferred = Set.of();
 
+    @Option(
+            names = "--quirk",
+            split = ",",
+            paramLabel = "QUIRK",
+            description = {
+                "where the modules mean something else than YANG says:",
+                "anchored-patterns (^ and $ are anchors),",
+                "typed-comparisons (. = false() compares the value)"
+            })
+    private Set<String> quirks = Set.of();
+
     @Option(names = "--jar", paramLabel = "NAME", description = "the model's code: a jar in the server's plugin folder")
     private @Nullable String jar;
 
@@ -86,7 +97,10 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Mixin
     private final ChangeOutput output;
 
+    private final Terminal terminal;
+
     ModelsAddCommand(Terminal terminal) {
+        this.terminal = terminal;
         server = new ServerOptions(terminal);
         output = new ChangeOutput(terminal);
     }
@@ -96,6 +110,9 @@ final class ModelsAddCommand implements Callable<Integer> {
         ObjectNode body = new YangFiles(files).entry(implemented).put("title", title);
         if (!preferred.isEmpty()) {
             preferred.forEach(body.putArray("preferred-module")::add);
+        }
+        if (!quirks.isEmpty()) {
+            quirks.forEach(body.putArray("quirk")::add);
         }
         if (jar != null && process != null) {
             throw new WrongInputException("give one of --jar and --process");
@@ -109,6 +126,9 @@ final class ModelsAddCommand implements Callable<Integer> {
         try (ApiClient api = server.connect()) {
             var request = new ApiRequest("PUT", ResourceUrls.model(name, version)).body(body);
             var answer = api.send(options.apply(request));
+            answer.body()
+                    .path("warnings")
+                    .forEach(warning -> terminal.err().println("trimtab: warning: " + warning.asText()));
             return options.dryRun()
                     ? output.print(answer, "model " + name + " " + version + " loads; nothing was changed")
                     : output.print(answer, options);

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param xpathExtensions what the model's expressions may use beyond XPath 1.0
  * @param preferredModules implemented modules whose nodes a name without a module means where several modules have a node of that name
  *     in one place, such as {@code interfaces} at the root
+ * @param quirks where the modules mean something else than RFC 7950 says
  */
 public record ModelDescription(
         ModelId id,
@@ -24,16 +25,29 @@ public record ModelDescription(
         List<YangSource> sources,
         Map<String, Set<String>> features,
         Set<XPathExtension> xpathExtensions,
-        Set<String> preferredModules) {
+        Set<String> preferredModules,
+        Set<Quirk> quirks) {
     public ModelDescription {
         sources = List.copyOf(sources);
         features = features.entrySet().stream()
                 .collect(toUnmodifiableMap(Map.Entry::getKey, module -> Set.copyOf(module.getValue())));
         xpathExtensions = Set.copyOf(xpathExtensions);
         preferredModules = Set.copyOf(preferredModules);
+        quirks = Set.copyOf(quirks);
         if (sources.stream().noneMatch(YangSource::implemented)) {
             throw new IllegalArgumentException("model " + id + " implements no module");
         }
+    }
+
+    /** A model without quirks. */
+    public ModelDescription(
+            ModelId id,
+            String title,
+            List<YangSource> sources,
+            Map<String, Set<String>> features,
+            Set<XPathExtension> xpathExtensions,
+            Set<String> preferredModules) {
+        this(id, title, sources, features, xpathExtensions, preferredModules, Set.of());
     }
 
     /** A model that prefers none of its modules. */
@@ -49,5 +63,10 @@ public record ModelDescription(
     /** A model with every feature of its modules, and expressions in plain XPath. */
     public ModelDescription(ModelId id, String title, List<YangSource> sources) {
         this(id, title, sources, Map.of(), Set.of());
+    }
+
+    /** The same model with other sources. */
+    public ModelDescription withSources(List<YangSource> others) {
+        return new ModelDescription(id, title, others, features, xpathExtensions, preferredModules, quirks);
     }
 }

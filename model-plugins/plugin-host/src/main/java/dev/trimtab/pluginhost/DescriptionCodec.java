@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.XPathExtension;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.proto.plugin.v1.ModuleFeatures;
@@ -34,6 +35,7 @@ final class DescriptionCodec {
                         .map(XPathExtension::text)
                         .toList())
                 .addAllPreferredModules(description.preferredModules())
+                .addAllQuirks(description.quirks().stream().map(Quirk::text).toList())
                 .addAllValidatedPaths(
                         plugin.validatedPaths().stream().map(Path::toString).toList())
                 .addAllValidationContexts(plugin.contextPaths().entrySet().stream()
@@ -79,7 +81,8 @@ final class DescriptionCodec {
                 sources,
                 features(description.getFeaturesList()),
                 extensions,
-                Set.copyOf(description.getPreferredModulesList()));
+                Set.copyOf(description.getPreferredModulesList()),
+                description.getQuirksList().stream().map(Quirk::parse).collect(toUnmodifiableSet()));
         Map<Path, Set<Path>> contexts = new HashMap<>();
         description
                 .getValidationContextsList()

@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit;
 
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
@@ -23,12 +24,6 @@ public final class AdapterModel {
                                 sources.stream().noneMatch(own -> own.fileName().equals(source.fileName())))
                         .toList()
                         .forEach(sources::add);
-        return LoadedModel.load(new ModelDescription(
-                model.id(),
-                model.title(),
-                sources,
-                model.features(),
-                model.xpathExtensions(),
-                model.preferredModules()));
+        return LoadedModel.load(model.withSources(sources), LoadChecks.ACCEPTED);
     }
 }

@@ -8,6 +8,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.XPathExtension;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.proto.admin.v1.AddModelRequest;
@@ -55,7 +56,9 @@ final class ModelMessages {
                         features(request),
                         request.getXpathExtensionsList().stream()
                                 .map(XPathExtension::parse)
-                                .collect(Collectors.toUnmodifiableSet())),
+                                .collect(Collectors.toUnmodifiableSet()),
+                        Set.of(),
+                        request.getQuirksList().stream().map(Quirk::parse).collect(Collectors.toUnmodifiableSet())),
                 plugin(request)));
     }
 

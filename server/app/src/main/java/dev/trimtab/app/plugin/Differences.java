@@ -28,8 +28,9 @@ final class Differences {
         }
         boolean same = served.features().equals(described.features())
                 && served.xpathExtensions().equals(described.xpathExtensions())
+                && served.quirks().equals(described.quirks())
                 && served.preferredModules().equals(described.preferredModules());
-        return same ? "" : "its features, XPath extensions or preferred modules are others";
+        return same ? "" : "its features, XPath extensions, quirks or preferred modules are others";
     }
 
     private static Map<String, YangSource> sources(ModelDescription description) {

@@ -6,6 +6,7 @@ import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Encodings;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.XPathExtension;
 import dev.trimtab.model.YangSource;
 import java.io.IOException;
@@ -24,12 +25,12 @@ import java.util.stream.StreamSupport;
 
 /**
  * A model without code: a folder or a zip with YANG files and a {@code model.json}: {@code {"name", "version", "title", "implement":
- * [module, ...], "features": {module: [feature, ...]}, "xpath-extensions": [...], "preferred-modules": [module, ...]}}, of which name
- * and version have to be there.
+ * [module, ...], "features": {module: [feature, ...]}, "xpath-extensions": [...], "preferred-modules": [module, ...], "quirks":
+ * [...]}}, of which name and version have to be there.
  */
 final class YangBundle {
-    private static final Set<String> MEMBERS =
-            Set.of("name", "version", "title", "implement", "features", "xpath-extensions", "preferred-modules");
+    private static final Set<String> MEMBERS = Set.of(
+            "name", "version", "title", "implement", "features", "xpath-extensions", "preferred-modules", "quirks");
 
     private final long bytesMax;
 
@@ -72,7 +73,8 @@ final class YangBundle {
                 texts(json.path("xpath-extensions")).stream()
                         .map(XPathExtension::parse)
                         .collect(Collectors.toUnmodifiableSet()),
-                texts(json.path("preferred-modules")));
+                texts(json.path("preferred-modules")),
+                texts(json.path("quirks")).stream().map(Quirk::parse).collect(Collectors.toUnmodifiableSet()));
     }
 
     private List<YangSource> sources(Path folder, Set<String> implemented) throws IOException {

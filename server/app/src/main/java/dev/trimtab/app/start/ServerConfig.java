@@ -122,7 +122,7 @@ public record ServerConfig(
      * @param eventStreamsMax most streams of events at a time; {@code event-streams-max}, default 200
      * @param reportedLeavesMax most leaves of state that one backend reports; {@code reported-leaves-max}, default 100,000
      * @param models bounds of the models that are added; {@code models-max}, {@code model-characters-max}, {@code
-     *     model-sources-max}, default 100, 32 Mi and 10,000
+     *     model-sources-max} and {@code model-nodes-max}, default 100, 32 Mi, 10,000 and 2,000,000
      */
     public record Limits(
             int messageBytesMax,
@@ -239,7 +239,8 @@ public record ServerConfig(
                                 settings.number("models-max", 0, 10_000, ModelBounds.DEFAULT.modelsMax()),
                                 settings.number(
                                         "model-characters-max", 1, 1 << 30, ModelBounds.DEFAULT.charactersMax()),
-                                settings.number("model-sources-max", 1, 1_000_000, ModelBounds.DEFAULT.sourcesMax()))));
+                                settings.number("model-sources-max", 1, 1_000_000, ModelBounds.DEFAULT.sourcesMax()),
+                                settings.number("model-nodes-max", 1, 100_000_000, ModelBounds.DEFAULT.nodesMax()))));
         settings.refuseUnknown();
         config.requireLoopbackWithoutTls();
         return config;

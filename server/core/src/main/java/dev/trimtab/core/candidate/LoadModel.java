@@ -6,6 +6,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
@@ -14,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** What the model of this description is, ready to be served; an answer takes up to seconds. */
-public record LoadModel(ModelDescription description) implements Question<ServedModel> {
+public record LoadModel(ModelDescription description, LoadChecks checks) implements Question<ServedModel> {
 
     /**
      * Loads the model while the caller waits.
@@ -35,7 +36,7 @@ public record LoadModel(ModelDescription description) implements Question<Served
     /** As {@link #answer}, on this thread. */
     public ServedModel load() {
         try {
-            return ServedModel.of(LoadedModel.load(description));
+            return ServedModel.of(LoadedModel.load(description, checks));
         } catch (ModelLoadException e) {
             throw refused(String.valueOf(e.getMessage()));
         } catch (StackOverflowError e) {

@@ -6,6 +6,7 @@ import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
@@ -88,7 +89,7 @@ public final class ModelChanges {
         } else if (models.isBuiltIn(id)) {
             refuse(id, "the model is built in; add another version");
         } else if (isWithinBounds(description)) {
-            answers.find(new LoadModel(description))
+            answers.find(new LoadModel(description, new LoadChecks(bounds.nodesMax(), true)))
                     .ifPresent(served -> changed.put(id, Optional.of(new Added(served, settings))));
         }
     }

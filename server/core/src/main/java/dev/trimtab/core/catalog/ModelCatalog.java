@@ -8,6 +8,7 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.XPathExtension;
 import dev.trimtab.model.YangSource;
 import java.util.ArrayList;
@@ -94,7 +95,10 @@ public final class ModelCatalog {
                 sources,
                 features,
                 extensions,
-                Set.copyOf(leaves.getOrDefault(Path.parse("/preferred-module"), List.of())));
+                Set.copyOf(leaves.getOrDefault(Path.parse("/preferred-module"), List.of())),
+                leaves.getOrDefault(Path.parse("/quirk"), List.of()).stream()
+                        .map(Quirk::parse)
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     private static YangSource source(Path entry, String fileName, Map<Path, List<String>> leaves) {

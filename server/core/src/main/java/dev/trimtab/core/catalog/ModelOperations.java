@@ -10,6 +10,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.XPathExtension;
@@ -84,6 +85,7 @@ public final class ModelOperations {
                 "xpath-extension",
                 description.xpathExtensions().stream().map(XPathExtension::text).toList());
         writeAll(out, "preferred-module", description.preferredModules());
+        writeAll(out, "quirk", description.quirks().stream().map(Quirk::text).toList());
     }
 
     private static void writeAll(JsonGenerator out, String name, Iterable<String> values) throws IOException {

@@ -5,6 +5,7 @@ import dev.trimtab.core.candidate.LoadModel;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +54,8 @@ final class ModelReplay {
                 .filter(before -> before.description().equals(settings.description()))
                 .map(_ -> require(id));
         CompletableFuture<ServedModel> served = present.map(CompletableFuture::completedFuture)
-                .orElseGet(() -> CompletableFuture.supplyAsync(new LoadModel(settings.description())::load));
+                .orElseGet(() -> CompletableFuture.supplyAsync(
+                        new LoadModel(settings.description(), LoadChecks.ACCEPTED)::load));
         loading.put(id, new Loading(settings, served));
     }
 

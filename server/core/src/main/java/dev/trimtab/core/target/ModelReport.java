@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModuleInfo;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -53,8 +54,7 @@ public final class ModelReport {
         List<Edit> edits = new ArrayList<>();
         edits.add(new Edit.Delete(entry, "{}"));
         models.find(id)
-                .ifPresent(served ->
-                        edits.add(new Edit.Put(entry.child("state"), state(served.model(), status, error), null)));
+                .ifPresent(served -> edits.add(new Edit.Put(entry.child("state"), state(served, status, error), null)));
         targets.report(TargetId.SYSTEM, edits, clock.instant());
     }
 
@@ -74,7 +74,8 @@ public final class ModelReport {
         return MODELS.child(new PathElement("refused-file", Map.of("name", file)));
     }
 
-    private String state(LoadedModel model, PluginStatus status, String error) {
+    private String state(ServedModel served, PluginStatus status, String error) {
+        LoadedModel model = served.model();
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return json(out -> {
             out.writeStartObject();
@@ -84,6 +85,11 @@ public final class ModelReport {
             if (!error.isEmpty()) {
                 out.writeStringField(MODULE + "last-error", cut(error));
             }
+            out.writeArrayFieldStart(MODULE + "warning");
+            for (String warning : served.warnings()) {
+                out.writeString(cut(warning));
+            }
+            out.writeEndArray();
             out.writeArrayFieldStart(MODULE + "module");
             for (ModuleInfo module : model.modules()) {
                 write(out, module);

@@ -120,7 +120,8 @@ class AddedModelsTest {
 
     @Test
     void boundsAreKept() {
-        server.restart(TestModels.all(), TransactionSettings.DEFAULT.withModels(new ModelBounds(1, TEXT.length(), 1)));
+        server.restart(
+                TestModels.all(), TransactionSettings.DEFAULT.withModels(new ModelBounds(1, TEXT.length(), 1, 100)));
 
         assertThat(violations(lamp("1.0.0", TEXT + " ")))
                 .singleElement()

@@ -61,13 +61,7 @@ final class AnnotationSchema {
         }
         List<YangSource> sources = new ArrayList<>(model.sources());
         sources.add(new YangSource(MODULE + ".yang", module(leaves), true));
-        return new ModelDescription(
-                model.id(),
-                model.title(),
-                sources,
-                model.features(),
-                model.xpathExtensions(),
-                model.preferredModules());
+        return model.withSources(sources);
     }
 
     private static void addLeaves(String text, Set<String> leaves) {

@@ -28,15 +28,7 @@ final class IetfTypes {
                     .imported("yang/constraints/1.0.0", ConstraintStatement.MODULE)
                     .sources());
         }
-        return sources.size() == model.sources().size()
-                ? model
-                : new ModelDescription(
-                        model.id(),
-                        model.title(),
-                        sources,
-                        model.features(),
-                        model.xpathExtensions(),
-                        model.preferredModules());
+        return sources.size() == model.sources().size() ? model : model.withSources(sources);
     }
 
     private static boolean lacks(ModelDescription model, String module) {

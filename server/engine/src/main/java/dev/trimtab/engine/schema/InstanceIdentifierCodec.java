@@ -2,7 +2,10 @@ package dev.trimtab.engine.schema;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.NamedCodec;
+import dev.trimtab.engine.type.Prefixes;
+import java.util.regex.Pattern;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
@@ -11,6 +14,8 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.PathArgum
 
 /** {@code instance-identifier}; RFC 7950 section 9.13 in the form of RFC 7951 section 6.11. */
 final class InstanceIdentifierCodec extends NamedCodec {
+    private static final Pattern QUALIFIED = Pattern.compile("/[^/\\[:]+:");
+
     private final SchemaNode root;
 
     InstanceIdentifierCodec(SchemaNode root) {
@@ -20,6 +25,17 @@ final class InstanceIdentifierCodec extends NamedCodec {
 
     @Override
     public Object parse(String text) {
+        YangInstanceIdentifier id = new InstanceIdentifierText(text, root).read();
+        if (!QUALIFIED.matcher(text).lookingAt()) {
+            throw InvalidValueException.type("'" + text
+                    + "' is no instance-identifier: its first node needs its module, as in " + canonical(id));
+        }
+        return id;
+    }
+
+    /** Models that earlier releases accepted have defaults without a module. */
+    @Override
+    public Object parseDefault(String text, Prefixes prefixes) {
         return new InstanceIdentifierText(text, root).read();
     }
 

@@ -3,6 +3,7 @@ package dev.trimtab.engine.schema;
 import dev.trimtab.engine.type.LeafCodecs;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.type.Prefixes;
+import dev.trimtab.engine.yang.ParsedSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +25,9 @@ final class LeafTypes {
     private final EffectiveModelContext schema;
     private final LeafCodecs codecs;
 
-    LeafTypes(EffectiveModelContext schema, ImplementedModules modules) {
-        this.schema = schema;
-        this.codecs = new LeafCodecs(schema, modules);
+    LeafTypes(ParsedSchema parsed, ImplementedModules modules) {
+        this.schema = parsed.schema();
+        this.codecs = new LeafCodecs(schema, modules, parsed.literalPatterns());
     }
 
     /** Tells where instance-identifiers begin; called before the first type is asked for. */

@@ -1,5 +1,8 @@
 package dev.trimtab.engine.schema;
 
+import dev.trimtab.engine.yang.LoadChecks;
+import dev.trimtab.engine.yang.ParsedSchema;
+import dev.trimtab.engine.yang.SchemaParser;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import java.util.List;
@@ -33,14 +36,16 @@ public final class LoadedModel {
     private final EffectiveModelContext treeSchema;
     private final List<ModuleInfo> modules;
     private final SchemaNode root;
+    private final List<String> warnings;
 
-    private LoadedModel(ModelDescription description, EffectiveModelContext schema) {
+    private LoadedModel(ModelDescription description, ParsedSchema parsed) {
         this.description = description;
-        this.schema = schema;
+        this.schema = parsed.schema();
+        this.warnings = parsed.warnings();
         this.treeSchema = UncountedSchema.of(schema);
         var implemented = ImplementedModules.of(description, schema);
         this.modules = implemented.infos();
-        this.root = new SchemaBuilder(schema, implemented, plainNames(description, modules)).build();
+        this.root = new SchemaBuilder(parsed, implemented, plainNames(description, modules)).build();
     }
 
     private static PlainNames plainNames(ModelDescription description, List<ModuleInfo> implemented) {
@@ -62,9 +67,26 @@ public final class LoadedModel {
      * @throws ModelLoadException with one sentence naming file, line, statement and reason
      */
     public static LoadedModel load(ModelDescription description) {
-        return new LoadedModel(
-                description,
-                YangParsing.parse(OwnExtensions.addTo(AnnotationSchema.prepare(IetfTypes.addTo(description)))));
+        return load(description, LoadChecks.NEW);
+    }
+
+    /** As {@link #load(ModelDescription)}, with other checks. */
+    public static LoadedModel load(ModelDescription description, LoadChecks checks) {
+        return new LoadedModel(description, YangParsing.parse(completed(description), checks));
+    }
+
+    /** The schema nodes of a model that is known to load, without loading it. */
+    public static long countNodes(ModelDescription description) {
+        return SchemaParser.countNodes(completed(description));
+    }
+
+    private static ModelDescription completed(ModelDescription description) {
+        return OwnExtensions.addTo(AnnotationSchema.prepare(IetfTypes.addTo(description)));
+    }
+
+    /** What the modules probably do not mean as it is read, one sentence each. */
+    public List<String> warnings() {
+        return warnings;
     }
 
     public ModelId id() {

@@ -26,12 +26,6 @@ final class OwnExtensions {
         sources.addAll(new YangResources(OwnExtensions.class.getClassLoader())
                 .imported("yang/extensions/1.0.0", MODULE)
                 .sources());
-        return new ModelDescription(
-                model.id(),
-                model.title(),
-                sources,
-                model.features(),
-                model.xpathExtensions(),
-                model.preferredModules());
+        return model.withSources(sources);
     }
 }

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.yang.Effective;
+import dev.trimtab.engine.yang.ParsedSchema;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,12 +40,12 @@ final class SchemaBuilder {
     private final LeafTypes types;
     private final PlainNames plainNames;
 
-    SchemaBuilder(EffectiveModelContext schema, ImplementedModules modules, PlainNames plainNames) {
+    SchemaBuilder(ParsedSchema parsed, ImplementedModules modules, PlainNames plainNames) {
         this.plainNames = plainNames;
-        this.schema = schema;
+        this.schema = parsed.schema();
         this.modules = modules;
         this.place = SchemaInferenceStack.of(schema);
-        this.types = new LeafTypes(schema, modules);
+        this.types = new LeafTypes(parsed, modules);
     }
 
     SchemaNode build() {

@@ -2,9 +2,10 @@ package dev.trimtab.engine.schema;
 
 import dev.trimtab.engine.expression.BoundExpressionFactory;
 import dev.trimtab.engine.yang.FaultyYangException;
+import dev.trimtab.engine.yang.LoadChecks;
+import dev.trimtab.engine.yang.ParsedSchema;
 import dev.trimtab.engine.yang.SchemaParser;
 import dev.trimtab.model.ModelDescription;
-import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 import org.opendaylight.yangtools.yang.parser.api.YangParserFactory;
 import org.opendaylight.yangtools.yang.parser.impl.DefaultYangParserFactory;
 
@@ -20,9 +21,9 @@ final class YangParsing {
         return new DefaultYangParserFactory(new BoundExpressionFactory());
     }
 
-    static EffectiveModelContext parse(ModelDescription description) {
+    static ParsedSchema parse(ModelDescription description, LoadChecks checks) {
         try {
-            return PARSER.parse(description);
+            return PARSER.parse(description, checks);
         } catch (FaultyYangException e) {
             throw new ModelLoadException(description.id(), e.faults(), e);
         }

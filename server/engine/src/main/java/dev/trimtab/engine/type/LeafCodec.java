@@ -17,6 +17,14 @@ public interface LeafCodec {
         return parse(text);
     }
 
+    /** Whether it reads values that only an earlier release can have stored, so that stored data keeps opening. */
+    default boolean isTolerant() {
+        return false;
+    }
+
+    /** Refuses a value that was read only because the codec {@linkplain #isTolerant is tolerant}. */
+    default void checkNew(Object value) {}
+
     Object fromValue(Value scalar);
 
     Value toValue(Object value);

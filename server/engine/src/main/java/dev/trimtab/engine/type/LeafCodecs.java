@@ -2,9 +2,12 @@ package dev.trimtab.engine.type;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.engine.pattern.PosixPattern;
 import dev.trimtab.engine.pattern.XsdPattern;
+import dev.trimtab.engine.pattern.XsdPatternException;
 import dev.trimtab.engine.type.LeafType.Base;
 import dev.trimtab.engine.yang.UnionRules;
+import dev.trimtab.model.Quirk;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.common.QNameModule;
@@ -42,12 +46,15 @@ import org.opendaylight.yangtools.yang.model.util.SchemaInferenceStack;
 public final class LeafCodecs {
     private final EffectiveModelContext schema;
     private final ModuleNames modules;
+    private final Map<String, Set<String>> literalPatterns;
     private final IdentityHashMap<TypeDefinition<?>, Map<QNameModule, LeafType>> made = new IdentityHashMap<>();
     private final Map<String, XsdPattern> patterns = new HashMap<>();
     private final Set<Absolute> unionsOnTheWay = new HashSet<>();
     private @Nullable LeafCodec instanceIdentifiers;
 
-    public LeafCodecs(EffectiveModelContext schema, ModuleNames modules) {
+    /** @param literalPatterns for each pattern that lost its POSIX anchors, the patterns as they are written */
+    public LeafCodecs(EffectiveModelContext schema, ModuleNames modules, Map<String, Set<String>> literalPatterns) {
+        this.literalPatterns = literalPatterns;
         this.schema = schema;
         this.modules = modules;
     }
@@ -184,14 +191,32 @@ public final class LeafCodecs {
 
     private StringCodec.Rule rule(PatternConstraint constraint) {
         boolean inverted = constraint.getModifier().orElse(null) == ModifierKind.INVERT_MATCH;
+        String text = constraint.getRegularExpressionString();
+        String hint = PosixPattern.isAnchored(text)
+                ? "; ^ and $ are ordinary characters unless the model has the quirk '" + Quirk.ANCHORED_PATTERNS.text()
+                        + "'"
+                : "";
         return new StringCodec.Rule(
-                patterns.computeIfAbsent(constraint.getRegularExpressionString(), XsdPattern::compile),
+                patterns.computeIfAbsent(text, XsdPattern::compile),
+                literalPatterns.getOrDefault(text, Set.of()).stream()
+                        .flatMap(this::literal)
+                        .toList(),
                 inverted,
                 constraint
-                        .getErrorMessage()
-                        .orElseGet(() -> "the text " + (inverted ? "matches" : "does not match") + " the pattern "
-                                + constraint.getRegularExpressionString()),
+                                .getErrorMessage()
+                                .orElseGet(() -> "the text " + (inverted ? "matches" : "does not match")
+                                        + " the pattern " + text)
+                        + hint,
                 constraint.getErrorAppTag().orElse(null));
+    }
+
+    /** None if only POSIX has such a pattern: no earlier release has loaded the model then. */
+    private Stream<XsdPattern> literal(String text) {
+        try {
+            return Stream.of(patterns.computeIfAbsent(text, XsdPattern::compile));
+        } catch (XsdPatternException _) {
+            return Stream.empty();
+        }
     }
 
     private static LeafCodec bits(BitsTypeDefinition type) {

@@ -13,14 +13,28 @@ final class StringCodec implements LeafCodec {
     /**
      * One {@code pattern} statement.
      *
+     * @param literals the same statement as earlier releases read it, with its POSIX anchors as ordinary characters
      * @param inverted whether the text must not match
      * @param message what the schema says when it is broken; otherwise one of ours
      */
     record Rule(
             XsdPattern pattern,
+            List<XsdPattern> literals,
             boolean inverted,
             String message,
-            @Nullable String appTag) {}
+            @Nullable String appTag) {
+        private boolean isBroken(String text) {
+            return pattern.matches(text) == inverted;
+        }
+
+        private boolean heldEarlier(String text) {
+            return literals.stream().anyMatch(literal -> literal.matches(text) != inverted);
+        }
+
+        private InvalidValueException refusal() {
+            return new InvalidValueException("pattern", message, appTag);
+        }
+    }
 
     private final @Nullable Bounds length;
     private final List<Rule> patterns;
@@ -37,11 +51,25 @@ final class StringCodec implements LeafCodec {
             throw length.broken(characters == 1 ? "1 character" : characters + " characters");
         }
         for (Rule rule : patterns) {
-            if (rule.pattern.matches(text) == rule.inverted) {
-                throw new InvalidValueException("pattern", rule.message, rule.appTag);
+            if (rule.isBroken(text) && !rule.heldEarlier(text)) {
+                throw rule.refusal();
             }
         }
         return text;
+    }
+
+    @Override
+    public boolean isTolerant() {
+        return patterns.stream().anyMatch(rule -> !rule.literals.isEmpty());
+    }
+
+    @Override
+    public void checkNew(Object value) {
+        for (Rule rule : patterns) {
+            if (rule.isBroken((String) value)) {
+                throw rule.refusal();
+            }
+        }
     }
 
     /**

@@ -33,6 +33,23 @@ final class UnionCodec implements LeafCodec {
         return first(member -> member.fromValue(scalar), Scalars.show(scalar));
     }
 
+    @Override
+    public boolean isTolerant() {
+        return members.stream().anyMatch(LeafCodec::isTolerant);
+    }
+
+    @Override
+    public void checkNew(Object value) {
+        if (value instanceof String text) {
+            first(
+                    member -> {
+                        member.checkNew(member.parse(text));
+                        return text;
+                    },
+                    "'" + text + "'");
+        }
+    }
+
     private Object first(Function<LeafCodec, Object> reading, String shown) {
         InvalidValueException last = InvalidValueException.type("a union has no members");
         for (LeafCodec member : members) {

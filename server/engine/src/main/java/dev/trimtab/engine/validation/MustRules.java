@@ -1,9 +1,11 @@
 package dev.trimtab.engine.validation;
 
+import dev.trimtab.engine.expression.BoundExpression;
 import dev.trimtab.engine.xpath.XPath;
 import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.List;
+import java.util.Optional;
 import org.opendaylight.yangtools.yang.model.api.MustConstraintAware;
 import org.opendaylight.yangtools.yang.model.api.MustDefinition;
 
@@ -13,16 +15,19 @@ final class MustRules {
 
     private MustRules() {}
 
-    static List<Rule> of(XSchema node, XPathCompiler compiler) {
+    /** @param indexes gets the statements that an index answers */
+    static List<Rule> of(XSchema node, XPathCompiler compiler, RuleIndex.Builder indexes) {
         if (node.parent() == null || !(node.node().effective() instanceof MustConstraintAware constrained)) {
             return List.of();
         }
         return constrained.getMustConstraints().stream()
-                .map(must -> rule(node, must, compiler))
+                .map(must -> rule(node, must, compiler, indexes))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static Rule rule(XSchema node, MustDefinition must, XPathCompiler compiler) {
+    private static Optional<Rule> rule(
+            XSchema node, MustDefinition must, XPathCompiler compiler, RuleIndex.Builder indexes) {
         String text = text(must);
         String message = must.getErrorMessage().orElse("'" + text + "' is not true");
         String appTag = must.getErrorAppTag().orElse(APP_TAG);
@@ -31,11 +36,17 @@ final class MustRules {
                 "must",
                 text,
                 () -> compiler.compile(must.getXpath(), node.name().getModule(), node));
-        return Rule.of(node, condition.dependencies(), (context, report) -> {
+        Rule.Check broken = (context, report) -> report.add(context, "must", message, appTag);
+        Optional<CountedUniqueness> unique = CountedUniqueness.of(node, ((BoundExpression) must.getXpath()).root());
+        if (unique.isPresent()) {
+            indexes.add(unique.get().index(compiler, broken));
+            return Optional.empty();
+        }
+        return Optional.of(Rule.of(node, condition.dependencies(), (context, report) -> {
             if (!condition.holds(context)) {
-                report.add(context, "must", message, appTag);
+                broken.on(context, report);
             }
-        });
+        }));
     }
 
     private static String text(MustDefinition must) {

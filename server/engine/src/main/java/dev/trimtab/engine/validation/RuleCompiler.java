@@ -4,12 +4,10 @@ import dev.trimtab.engine.schema.ConstraintStatement;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
-import dev.trimtab.model.XPathExtension;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 
 /** Turns the statements of a model into rules. */
@@ -26,8 +24,8 @@ final class RuleCompiler {
     }
 
     /** All rules at {@code root} and below. */
-    static RuleIndex compile(XSchema root, EffectiveModelContext model, Set<XPathExtension> extensions) {
-        var compiler = new RuleCompiler(new XPathCompiler(model, extensions), new RequireInstance(model));
+    static RuleIndex compile(XSchema root, EffectiveModelContext model, XPathCompiler xpaths) {
+        var compiler = new RuleCompiler(xpaths, new RequireInstance(model));
         compiler.addAll(root);
         return compiler.rules.build();
     }
@@ -35,7 +33,8 @@ final class RuleCompiler {
     private void addAll(XSchema node) {
         List<Rule> found = new ArrayList<>();
         found.addAll(WhenRules.of(node, xpaths));
-        found.addAll(MustRules.of(node, xpaths));
+        found.addAll(MustRules.of(node, xpaths, rules));
+        found.addAll(PatternRules.of(node));
         found.addAll(ChoiceRules.of(node, xpaths));
         found.addAll(MandatoryRules.of(node, xpaths));
         found.addAll(CountRules.of(node, xpaths));

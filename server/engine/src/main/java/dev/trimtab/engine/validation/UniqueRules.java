@@ -1,5 +1,7 @@
 package dev.trimtab.engine.validation;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.Place;
 import dev.trimtab.engine.xpath.XNode;
@@ -42,11 +44,23 @@ final class UniqueRules {
         String names = String.join(
                 " and ",
                 leaves.stream().map(steps -> steps.getLast().node().name()).toList());
-        return KeyIndex.ofUnique(
+        return index(
                 list,
-                readings(list, leaves, compiler),
-                entry -> key(entry, leaves),
+                requireNonNull(list.parent()),
+                leaves,
+                compiler,
                 (entries, report) -> reportAll(entries, names, report));
+    }
+
+    /**
+     * An index of entries by the values of some leaves.
+     *
+     * @param scope entries share a key only below the same instance of it
+     * @param leaves the way from an entry to each
+     */
+    static KeyIndex index(
+            XSchema list, XSchema scope, List<List<XSchema>> leaves, XPathCompiler compiler, KeyIndex.Sharing sharing) {
+        return KeyIndex.ofUnique(list, readings(list, leaves, compiler), entry -> key(entry, scope, leaves), sharing);
     }
 
     /** The leaves, and what decides whether their defaults are in use. */
@@ -65,8 +79,8 @@ final class UniqueRules {
         return Reading.of(places, Change.ANY);
     }
 
-    /** The values of all leaves, within the instance around the list; none if one of them has none. */
-    private static List<?> key(XNode entry, List<List<XSchema>> leaves) {
+    /** The values of all leaves, within the instance of the scope; none if one of them has none. */
+    private static List<?> key(XNode entry, XSchema scope, List<List<XSchema>> leaves) {
         List<Object> key = new ArrayList<>(leaves.size() + 1);
         for (List<XSchema> steps : leaves) {
             List<XNode> at = List.of(entry);
@@ -78,8 +92,7 @@ final class UniqueRules {
             }
             key.add(at.getFirst().text());
         }
-        XNode parent = entry.parent();
-        Object around = parent == null ? Address.ONLY : Address.of(parent);
+        Object around = Address.of(requireNonNull(entry.ancestor(scope)));
         if (!around.equals(Address.ONLY)) {
             key.add(around);
         }

@@ -6,6 +6,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XNode;
+import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.engine.xpath.XSchemaBuilder;
 import dev.trimtab.engine.xpath.XTree;
@@ -32,8 +33,10 @@ public final class Validator {
     private final XSchema schema;
     private final RuleIndex index;
     private final Links links;
+    private final List<String> warnings;
 
-    private Validator(XSchema schema, RuleIndex index) {
+    private Validator(XSchema schema, RuleIndex index, List<String> warnings) {
+        this.warnings = warnings;
         this.schema = schema;
         this.index = index;
         this.links = new Links(schema, index.links());
@@ -46,8 +49,14 @@ public final class Validator {
      */
     public static Validator compile(LoadedModel model) {
         XSchema schema = XSchemaBuilder.build(model.root(), model.schema());
-        var extensions = model.description().xpathExtensions();
-        return new Validator(schema, RuleCompiler.compile(schema, model.schema(), extensions));
+        var xpaths = new XPathCompiler(model);
+        RuleIndex index = RuleCompiler.compile(schema, model.schema(), xpaths);
+        return new Validator(schema, index, xpaths.warnings());
+    }
+
+    /** What the model's expressions probably do not mean as they are read. */
+    List<String> warnings() {
+        return warnings;
     }
 
     /**

@@ -15,8 +15,10 @@ final class ExprCompiler {
     private final FunctionCompiler functions;
     private final Identities identities;
     private final Extensions extensions;
+    private final TypedComparisons booleans;
 
-    ExprCompiler(Identities identities, Extensions extensions) {
+    ExprCompiler(Identities identities, Extensions extensions, TypedComparisons booleans) {
+        this.booleans = booleans;
         this.identities = identities;
         this.extensions = extensions;
         this.paths = new PathCompiler(this, extensions);
@@ -147,7 +149,10 @@ final class ExprCompiler {
             case DIVIDE -> (Expr.OfNumber) context -> left.asNumber(context) / right.asNumber(context);
             case REMAINDER -> (Expr.OfNumber) context -> left.asNumber(context) % right.asNumber(context);
             case EQUAL, NOT_EQUAL, GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL ->
-                Comparison.of(binary.operator()).compile(left, right);
+                Comparison.of(binary.operator())
+                        .compile(
+                                booleans.comparable(left, leftSide.places(), binary.right(), scope),
+                                booleans.comparable(right, rightSide.places(), binary.left(), scope));
         };
     }
 

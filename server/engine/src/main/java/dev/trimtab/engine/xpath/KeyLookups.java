@@ -38,7 +38,7 @@ final class KeyLookups {
      */
     @Nullable KeyLookup find(List<Expression> predicates, Scope scope) {
         Set<XSchema> lists = scope.context().stream().map(Place::schema).collect(Collectors.toSet());
-        if (lists.size() != 1 || predicates.isEmpty()) {
+        if (lists.size() != 1 || predicates.isEmpty() || !scope.reads().tracksKeys()) {
             return null;
         }
         XSchema list = lists.iterator().next();

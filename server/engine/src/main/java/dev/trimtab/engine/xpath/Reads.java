@@ -12,6 +12,9 @@ final class Reads {
     private final BiConsumer<Place, Reads> conditions;
     private boolean orderMatters;
 
+    /** How many conditions lie between the expression and the part that is being compiled. */
+    private int depth;
+
     /** @param conditions adds what the existence of a node without stored data depends on */
     Reads(BiConsumer<Place, Reads> conditions) {
         this.conditions = conditions;
@@ -23,8 +26,18 @@ final class Reads {
         if (up != null) {
             add(up);
         } else if (!place.isOwnLine() && places.add(place) && place.schema().canBeImplicit()) {
+            depth++;
             conditions.accept(place, this);
+            depth--;
         }
+    }
+
+    /**
+     * Whether reads by key are told from reads of whole lists. Not in the conditions of conditions: each lookup makes places of its own,
+     * so a condition that looks up its own list would find new ones without end.
+     */
+    boolean tracksKeys() {
+        return depth < 2;
     }
 
     void addAll(Collection<Place> some) {
@@ -43,7 +56,9 @@ final class Reads {
 
     /** An empty one for a part of the expression. */
     Reads fresh() {
-        return new Reads(conditions);
+        var part = new Reads(conditions);
+        part.depth = depth;
+        return part;
     }
 
     void addAll(Reads part) {

@@ -223,12 +223,21 @@ public final class XNode {
     }
 
     private void addText(StringBuilder text) {
-        for (XNode child : children()) {
-            if (child.schema.type() == null) {
-                child.addText(text);
-            } else {
-                text.append(tree.spendOn(child.text()));
+        for (XSchema below : schema.children()) {
+            // Conditions are not asked where no text can come of it: they may read this very text.
+            if (storedChild(below) != null
+                    || !below.defaults().isEmpty()
+                    || below.node().hasDefaultsBelow()) {
+                children(below).forEach(child -> child.addOwnText(text));
             }
+        }
+    }
+
+    private void addOwnText(StringBuilder text) {
+        if (schema.type() == null) {
+            addText(text);
+        } else {
+            text.append(tree.spendOn(text()));
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.trimtab.engine.xpath;
 
 import dev.trimtab.engine.expression.BoundExpression;
-import dev.trimtab.model.XPathExtension;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.Quirk;
+import java.util.List;
 import java.util.Set;
 import org.opendaylight.yangtools.yang.common.QNameModule;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
@@ -14,12 +17,19 @@ import org.opendaylight.yangtools.yang.xpath.api.YangXPathExpression;
  */
 public final class XPathCompiler {
     private final ExprCompiler exprs;
+    private final TypedComparisons booleans;
     private final EffectiveModelContext model;
 
-    /** @param extensions what the model's expressions may use beyond the standards */
-    public XPathCompiler(EffectiveModelContext model, Set<XPathExtension> extensions) {
-        this.model = model;
-        this.exprs = new ExprCompiler(new Identities(model), new Extensions(extensions));
+    public XPathCompiler(LoadedModel loaded) {
+        ModelDescription description = loaded.description();
+        this.model = loaded.schema();
+        this.booleans = new TypedComparisons(description.quirks().contains(Quirk.TYPED_COMPARISONS));
+        this.exprs = new ExprCompiler(new Identities(model), new Extensions(description.xpathExtensions()), booleans);
+    }
+
+    /** What the expressions that were compiled probably do not mean as they are read. */
+    public List<String> warnings() {
+        return booleans.warnings();
     }
 
     /**

@@ -9,9 +9,10 @@ import org.opendaylight.yangtools.yang.ir.IRStatement;
 
 /** Groupings are found, do not use themselves (RFC 7950 sections 7.12 and 7.13), and do not grow beyond all bounds. */
 final class GroupingRules {
-    /** Groupings within groupings double with each level; OpenConfig as a whole has some 60,000 nodes. */
-    static final long NODES_MAX = 1_000_000;
+    /** The parser expands groupings where they are defined too. Nested ones repeat the nodes of a model once for each level. */
+    private static final int NESTING_MAX = 16;
 
+    private static final String SETTING = ", the limit of the setting model-nodes-max";
     private static final Set<String> NODES =
             Set.of("anydata", "anyxml", "case", "choice", "container", "leaf", "leaf-list", "list");
 
@@ -19,9 +20,11 @@ final class GroupingRules {
     private final List<Fault> faults;
     private final List<Node> groupings = new ArrayList<>();
     private final IdentityHashMap<IRStatement, Long> sizes = new IdentityHashMap<>();
-    private long total;
+    private final long nodesMax;
+    private long nodes;
 
-    GroupingRules(Definitions definitions, List<Fault> faults) {
+    GroupingRules(Definitions definitions, List<Fault> faults, long nodesMax) {
+        this.nodesMax = nodesMax;
         this.definitions = definitions;
         this.faults = faults;
     }
@@ -73,16 +76,31 @@ final class GroupingRules {
         }
     }
 
-    /** Called after {@link #checkSize}: groupings are expanded where they are defined too, whether or not they are used. */
-    void checkSizes() {
-        groupings.forEach(this::count);
+    private void count(Node node) {
+        if (nodes <= nodesMax) {
+            nodes += size(node);
+            if (nodes > nodesMax) {
+                faults.add(node.fault("brings the model beyond " + nodesMax + " nodes" + SETTING));
+            }
+        }
     }
 
-    private void count(Node node) {
-        if (total <= NODES_MAX) {
-            total += size(node);
-            if (total > NODES_MAX) {
-                faults.add(node.fault("brings the model beyond " + NODES_MAX + " nodes, with groupings expanded"));
+    /** What {@link #checkSize} has counted. */
+    long nodes() {
+        return nodes;
+    }
+
+    /** Called after {@link #checkSize}. Groupings are no nodes of the model, but cost memory even if nothing uses them. */
+    void checkSizes() {
+        long total = 0;
+        for (int i = 0; i < groupings.size() && faults.isEmpty(); i++) {
+            Node grouping = groupings.get(i);
+            total += size(grouping);
+            if (size(grouping) > nodesMax) {
+                faults.add(grouping.fault("grows beyond " + nodesMax + " nodes" + SETTING));
+            } else if (total > NESTING_MAX * nodesMax) {
+                faults.add(grouping.fault("brings all groupings together beyond " + NESTING_MAX + " times " + nodesMax
+                        + " nodes" + SETTING));
             }
         }
     }
@@ -101,7 +119,7 @@ final class GroupingRules {
                 size += size(node.child(child));
             }
         }
-        long bounded = Math.min(size, NODES_MAX + 1);
+        long bounded = Math.min(size, nodesMax + 1);
         sizes.put(node.statement(), bounded);
         return bounded;
     }

@@ -1,8 +1,10 @@
 package dev.trimtab.engine.yang;
 
 import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.YangSource;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -36,16 +38,43 @@ public final class SchemaParser {
      *
      * @throws FaultyYangException with every fault of the first step that finds any
      */
-    public EffectiveModelContext parse(ModelDescription description) {
-        var sources = new Sources(read(description.sources()));
-        refuse(Linkage.check(sources));
+    public ParsedSchema parse(ModelDescription description, LoadChecks checks) {
+        Sources written = linked(description);
         return LargeStack.call(() -> {
-            refuse(SourceRules.check(sources));
+            var patterns = new AnchoredPatterns(written, description.quirks().contains(Quirk.ANCHORED_PATTERNS));
+            Sources sources = patterns.sources();
+            refuse(SourceRules.check(sources, checks.nodesMax()));
             EffectiveModelContext schema = build(sources, EnabledFeatures.of(description.features(), sources));
             refuse(AugmentRules.check(sources, schema));
             refuse(SchemaRules.check(schema));
-            return schema;
+            List<Fault> deletions = DeviationRules.check(sources, schema);
+            if (checks.isStrict()) {
+                refuse(deletions);
+            }
+            List<String> warnings = new ArrayList<>(patterns.warnings());
+            deletions.stream().limit(1).map(Fault::toString).forEach(warnings::add);
+            return new ParsedSchema(schema, patterns.literals(), List.copyOf(warnings));
         });
+    }
+
+    /**
+     * The schema nodes of a model that is known to load, as {@link LoadChecks#nodesMax} counts them. Costs what reading its text does.
+     *
+     * @throws FaultyYangException if it does not load after all
+     */
+    public static long countNodes(ModelDescription description) {
+        Sources sources = linked(description);
+        return LargeStack.call(() -> {
+            var groupings = new GroupingRules(new Definitions(sources), new ArrayList<>(), Integer.MAX_VALUE);
+            sources.all().stream().filter(sources::isImplemented).forEach(groupings::checkSize);
+            return groupings.nodes();
+        });
+    }
+
+    private static Sources linked(ModelDescription description) {
+        var sources = new Sources(read(description.sources()));
+        refuse(Linkage.check(sources));
+        return sources;
     }
 
     private static List<Source> read(List<YangSource> texts) {

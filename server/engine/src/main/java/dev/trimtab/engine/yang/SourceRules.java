@@ -8,7 +8,7 @@ final class SourceRules {
     private SourceRules() {}
 
     /** Faults of all sources in their order; empty if there is none. */
-    static List<Fault> check(Sources sources) {
+    static List<Fault> check(Sources sources, long nodesMax) {
         List<Fault> faults = new ArrayList<>();
         var definitions = new Definitions(sources);
         var types = new TypeRules(definitions, faults);
@@ -17,7 +17,7 @@ final class SourceRules {
         var features = new FeatureRules(definitions, faults);
         var names = new NameRules(faults);
         var ranges = new RangeRules(faults);
-        var groupings = new GroupingRules(definitions, faults);
+        var groupings = new GroupingRules(definitions, faults, nodesMax);
         for (Source source : sources.all()) {
             HeaderRules.check(source, faults);
             Node.root(source).walk(node -> {

@@ -179,13 +179,13 @@ class HostileYangTest {
     void explodingGroupingsAreRefused() {
         String body = doublingGroupings() + "\nuses g60;";
 
-        assertRefused(module(body), "m.yang:63:1", "'uses g60'", "beyond 1000000 nodes");
+        assertRefused(module(body), "m.yang:63:1", "'uses g60'", "beyond 2000000 nodes");
     }
 
     @Test
     @DisplayName("YL-26: groupings that double with each level are refused where nobody uses them, too")
     void explodingGroupingsThatNobodyUsesAreRefused() {
-        assertRefused(module(doublingGroupings()), "'grouping g", "beyond 1000000 nodes");
+        assertRefused(module(doublingGroupings()), "'grouping g", "beyond 2000000 nodes");
     }
 
     @Test

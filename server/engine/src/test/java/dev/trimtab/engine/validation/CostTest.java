@@ -39,6 +39,7 @@ class CostTest {
               leaf n { type leafref { path '../../t/u'; } }
               leaf i { type instance-identifier; }
               leaf w { type int32; }
+              leaf c { type int32; must "count(/t[c = current()]) <= 1"; }
               leaf x { type int32; must "not(../../t[k = current()]/w) or ../../t[k = current()]/w < 2000"; } }""");
     private static final QName T = MODEL.root().children().getFirst().qname();
     private static final Validator VALIDATOR = Validator.compile(MODEL);
@@ -62,6 +63,7 @@ class CostTest {
         "r, with a leafref into the list",
         "w, that the must of another entry looks up by key",
         "x, with a must that looks another entry up by key",
+        "c, with a must that counts the entries with its value",
         "u, that is unique and that leafrefs refer to"
     })
     void changeOfOneLeafCostsTheSameInALongList(String leaf, String what) throws DataValidationFailedException {

@@ -3,7 +3,6 @@ package dev.trimtab.engine.xpath;
 import dev.trimtab.engine.schema.LoadedModel;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -87,7 +86,7 @@ public final class RandomExpressions {
     /** Compiles an expression for instances of {@code context}. */
     public static XPath compile(String text, XSchema context, LoadedModel model) {
         var module = context.name().getModule();
-        var compiler = new XPathCompiler(model.schema(), Set.of());
+        var compiler = new XPathCompiler(model);
         return compiler.compile(Document.bind(text, module), module, context);
     }
 

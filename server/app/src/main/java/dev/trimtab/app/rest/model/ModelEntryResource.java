@@ -1,5 +1,6 @@
 package dev.trimtab.app.rest.model;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.rest.data.ModelWrites;
 import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.http.Media;
@@ -18,6 +19,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import io.javalin.http.Context;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -51,6 +53,15 @@ public final class ModelEntryResource {
                 ? new Operation.Create(TargetId.SYSTEM, path, body)
                 : new Operation.Replace(TargetId.SYSTEM, path, body);
         change(ctx, principal, operation);
+        models.find(id).ifPresent(served -> addWarnings(ctx, served.warnings()));
+    }
+
+    private static void addWarnings(Context ctx, List<String> warnings) {
+        if (!warnings.isEmpty()) {
+            var answer = (ObjectNode) Json.read(String.valueOf(ctx.result()).getBytes(StandardCharsets.UTF_8));
+            warnings.forEach(answer.putArray("warnings")::add);
+            ctx.result(Json.bytes(answer));
+        }
     }
 
     public void delete(Context ctx, Principal principal) {
