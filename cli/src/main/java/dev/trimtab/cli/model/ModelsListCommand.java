@@ -12,6 +12,7 @@ import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -33,7 +34,14 @@ final class ModelsListCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
             JsonNode document = api.send(ApiRequest.get("/api/v1/models")).body();
-            output.print(document, () -> table(document.path("models")));
+            output.print(
+                    document,
+                    () -> Stream.concat(
+                                    table(document.path("models")).stream(),
+                                    document.path("loading")
+                                            .valueStream()
+                                            .map(name -> name.asText() + " is still being loaded"))
+                            .toList());
             return ExitCode.OK;
         }
     }

@@ -14,6 +14,7 @@ import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -49,7 +50,14 @@ public final class TargetsCommand implements Callable<Integer> {
                 return ExitCode.OK;
             }
             JsonNode document = new TargetList(api).all();
-            output.print(document, () -> table(document.path("targets")));
+            output.print(
+                    document,
+                    () -> Stream.concat(
+                                    table(document.path("targets")).stream(),
+                                    document.path("loading")
+                                            .valueStream()
+                                            .map(name -> name.asText() + " waits for its model to be loaded"))
+                            .toList());
             return ExitCode.OK;
         }
     }

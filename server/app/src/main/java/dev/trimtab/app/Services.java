@@ -218,6 +218,7 @@ final class Services implements AutoCloseable {
                 config.plugins(),
                 config.data(),
                 new PluginFolder.Services(core.models(), standby.plugins(), adapters, transactions, report)));
+        Canonicalization.ofLoading(transactions, targets, say).ifPresent(this::supervise);
         Canonicalization.run(transactions, targets, say);
         supervise(transactions.confirmedCommits().timer());
         core.southbound()

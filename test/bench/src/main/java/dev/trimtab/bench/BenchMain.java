@@ -100,6 +100,9 @@ public final class BenchMain {
         if (isAsked(names, "models.")) {
             new ModelsBench(folder, Fsync.measure(folder)).run(name -> isAsked(names, name), show);
             new OpenConfigBench(folder).run(name -> isAsked(names, name), show);
+            if (isAsked(names, LargeModelsBench.NAME)) {
+                show.accept(new LargeModelsBench(folder).run());
+            }
         }
         return rows;
     }

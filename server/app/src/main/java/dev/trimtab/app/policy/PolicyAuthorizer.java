@@ -77,7 +77,7 @@ public final class PolicyAuthorizer implements Authorizer {
     @Override
     public PolicyDecision decide(Principal principal, Action action, TargetId target) {
         InForce now = present();
-        Optional<LoadedModel> model = targets.find(target).map(TargetView::model);
+        Optional<LoadedModel> model = targets.findLoaded(target).map(TargetView::model);
         var asked = new Asked(principal.subject(), principal.groups(), action, target, model.map(LoadedModel::id));
         @Nullable PolicyDecision known = now.decisions().getIfPresent(asked);
         if (known != null) {

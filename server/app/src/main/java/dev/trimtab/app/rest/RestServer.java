@@ -21,6 +21,7 @@ import dev.trimtab.app.rest.gitops.PlanResource;
 import dev.trimtab.app.rest.gitops.RepositoryResource;
 import dev.trimtab.app.rest.http.BodyMemory;
 import dev.trimtab.app.rest.http.Fingerprints;
+import dev.trimtab.app.rest.http.ForPrincipal;
 import dev.trimtab.app.rest.http.HttpsCertificate;
 import dev.trimtab.app.rest.http.JettyProblems;
 import dev.trimtab.app.rest.http.Origins;
@@ -43,6 +44,8 @@ import dev.trimtab.app.rest.model.ModelResource;
 import dev.trimtab.app.rest.node.Configurations;
 import dev.trimtab.app.rest.node.NodeUrls;
 import dev.trimtab.app.rest.node.SystemState;
+import dev.trimtab.app.rest.roc.RocRoutes;
+import dev.trimtab.app.rest.roc.RocValues;
 import dev.trimtab.app.rest.target.AccountingResource;
 import dev.trimtab.app.rest.target.DriftResource;
 import dev.trimtab.app.rest.target.ImportResource;
@@ -247,7 +250,6 @@ public final class RestServer implements AutoCloseable {
         accounts(routes, session);
         var targets = new TargetResource(configurations, state);
         var entriesOfTargets = writes(NodeUrls.OF_TARGETS);
-        routes.get("/targets", session.known(targets::names));
         routes.add(
                 "/api/v1/targets",
                 Map.of(GET, session.known(targets::list), POST, session.conditional(entriesOfTargets::post)));
@@ -420,9 +422,10 @@ public final class RestServer implements AutoCloseable {
 
     private void models(ResourceRoutes routes, SessionResource session) {
         var patch = new AetherPatchResource(configurations, changes, settings);
-        routes.add("/aether-roc-api", Map.of(PATCH, session.known(patch::patch)));
+        var targets = new TargetResource(configurations, new SystemState(services.reads()));
         routes.add("/api/v1/targets/{target}/data", nodes(NodeUrls.OF_DATA, session));
         Map<HandlerType, Handler> ofModel = nodes(NodeUrls.OF_MODEL, session);
+        RocRoutes.add(routes, session, services, session.known(patch::patch), session.known(targets::names), ofModel);
         routes.add(MODEL, ofModel);
         routes.add(MODEL + "/<path>", ofModel);
     }
@@ -431,8 +434,10 @@ public final class RestServer implements AutoCloseable {
     private Map<HandlerType, Handler> nodes(NodeUrls urls, SessionResource session) {
         var reads = new ModelReads(configurations, pages, urls, fingerprints, services.gitOps());
         var writes = writes(urls);
+        ForPrincipal get =
+                urls == NodeUrls.OF_MODEL ? new RocValues(configurations, services.picks()).or(reads::get) : reads::get;
         return Map.of(
-                GET, session.known(reads::get),
+                GET, session.known(get),
                 PUT, session.conditional(writes::put),
                 POST, session.conditional(writes::post),
                 PATCH, session.conditional(writes::patch),

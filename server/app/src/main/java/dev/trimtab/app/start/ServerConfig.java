@@ -122,7 +122,7 @@ public record ServerConfig(
      * @param eventStreamsMax most streams of events at a time; {@code event-streams-max}, default 200
      * @param reportedLeavesMax most leaves of state that one backend reports; {@code reported-leaves-max}, default 100,000
      * @param models bounds of the models that are added; {@code models-max}, {@code model-characters-max}, {@code
-     *     model-sources-max} and {@code model-nodes-max}, default 100, 32 Mi, 10,000 and 2,000,000
+     *     model-sources-max} and {@code model-nodes-max}, default 100, 32 Mi, 10,000 and what the heap allows
      */
     public record Limits(
             int messageBytesMax,

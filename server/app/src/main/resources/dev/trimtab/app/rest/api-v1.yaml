@@ -483,6 +483,7 @@ paths:
                 required: [targets]
                 properties:
                   targets: {type: array, items: {$ref: '#/components/schemas/Target'}}
+                  loading: {type: array, items: {type: string}, description: Targets whose model is still being loaded.}
     post:
       operationId: addTarget
       tags: [targets]
@@ -1791,6 +1792,7 @@ paths:
                 required: [models]
                 properties:
                   models: {type: array, items: {$ref: '#/components/schemas/Model'}}
+                  loading: {type: array, items: {type: string}, description: Large models that are still being loaded.}
   /api/v1/models/{model}/{version}:
     parameters: &model
       - name: model
@@ -2480,6 +2482,84 @@ paths:
                   required: [name]
                   properties:
                     name: {type: string}
+  /transactions:
+    get:
+      operationId: listAetherTransactions
+      tags: [aether]
+      summary: List the newest 500 transactions, oldest first, in the form of Aether's ROC
+      parameters:
+        - name: before
+          in: query
+          description: Only transactions below this number. The header Link has the URL of the page before.
+          schema: {type: integer, format: int64, minimum: 1}
+      responses:
+        <<: *read
+        '200':
+          description: The transactions that you may see.
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  title: AetherTransaction
+                  type: object
+                  required: [id, index, meta, status]
+                  properties:
+                    id: {type: string}
+                    index: {type: integer, format: int64}
+                    username: {type: string}
+                    meta: {type: object}
+                    status: {type: object, description: 'Its state is COMMITTED, APPLIED or FAILED.'}
+                    details: {type: object}
+  /sdcore/synchronize/{service}:
+    parameters:
+      - name: service
+        in: path
+        required: true
+        description: Has no effect. Only the backends that the targets have are contacted.
+        schema: {type: string}
+    post:
+      operationId: synchronizeAether
+      tags: [aether]
+      summary: Give the backends of all enterprises that you may change their configuration again
+      responses:
+        <<: *read
+        '200':
+          description: It has begun.
+          content:
+            application/json:
+              schema:
+                title: AetherSynchronization
+                type: object
+                required: [response]
+                properties:
+                  response: {type: string}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /spec:
+    get:
+      operationId: getAetherSpec
+      tags: [aether]
+      summary: Read this document where Aether's ROC has its own
+      responses: &aether-document
+        <<: *read-one
+        '200':
+          description: The document.
+          content:
+            application/json: {schema: {type: object}}
+            application/yaml: {schema: {type: object}}
+  /spec/{document}:
+    parameters:
+      - name: document
+        in: path
+        required: true
+        description: The name that ROC has for it, such as aether-2.1.0-openapi3.yaml.
+        schema: {type: string}
+    get:
+      operationId: getAetherDocument
+      tags: [aether]
+      summary: Read the document of a version of the model aether
+      responses: *aether-document
   /aether-roc-api:
     patch:
       operationId: patchAether

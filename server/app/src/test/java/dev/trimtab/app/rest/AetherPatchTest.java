@@ -52,6 +52,26 @@ final class AetherPatchTest {
     }
 
     @Test
+    void synchronizeGoesToTheBackendsOfTheEnterprisesWhateverItsUrlNames() {
+        assertThat(rest.post("/sdcore/synchronize/sdcore-adapter-v2", "").status())
+                .isEqualTo(409);
+        rest.hasBackend = true;
+
+        Answer answer = rest.post("/sdcore/synchronize/sdcore-adapter-v2", "");
+
+        assertThat(answer.json().get("response").asText()).endsWith("acme, other");
+        assertThat(rest.corrected).map(Object::toString).containsExactly("acme", "other");
+    }
+
+    @Test
+    void transactionIsAppliedOnlyWhenItsBackendHasSaidSo() {
+        rest.hasBackend = true;
+        rest.put(ACME + "/traffic-class/video", "{'qci': 2}");
+
+        assertThat(rest.get("/transactions").json().findValuesAsText("state")).containsOnly("COMMITTED");
+    }
+
+    @Test
     void oneWrongObjectStopsAll() {
         Answer answer = patch("""
                 {'default-target': 'acme', 'Updates': {'traffic-class-2.1.0': [

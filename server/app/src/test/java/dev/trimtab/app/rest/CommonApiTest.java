@@ -32,7 +32,8 @@ final class CommonApiTest {
             resources = rest.server().resources();
         }
         Stream<String> served = resources.entrySet().stream()
-                .filter(resource -> !isPage(resource.getKey()) && !isOfModels(resource.getKey()))
+                .filter(resource ->
+                        !isPage(resource.getKey()) && !isOfModels(resource.getKey()) && !isAlias(resource.getKey()))
                 .flatMap(resource -> resource.getValue().stream()
                         .filter(method -> !method.equals(HandlerType.OPTIONS))
                         .map(method -> method.name().toLowerCase(Locale.ROOT) + " "
@@ -43,6 +44,11 @@ final class CommonApiTest {
 
     private static boolean isPage(String path) {
         return path.equals("/") || path.startsWith("/openapi/ui/") || path.startsWith("/portal");
+    }
+
+    /** Other URLs of what is described, for the clients of Aether's ROC. */
+    private static boolean isAlias(String path) {
+        return path.startsWith("/aether-roc-api/") || path.endsWith("-openapi3.yaml");
     }
 
     /** Those are described by the documents of the models. */

@@ -155,6 +155,7 @@ public final class CandidateBuilder {
     }
 
     private void part(TargetId target, List<Operation> operations) {
+        trees.requireLoaded(target);
         if (targets.fresh(target).isEmpty() && trees.find(target).isEmpty()) {
             FailureException missing = Targets.notFound(target);
             operations.forEach(operation -> mistakes.add(operation, missing.failure()));

@@ -99,6 +99,7 @@ final class CatalogChanges {
      */
     void follow(List<Edit> edits, @Nullable NormalizedNode after, Map<TargetId, List<Operation>> operations) {
         for (TargetId target : catalog.touched(edits, trees.configurable(), after)) {
+            trees.requireLoaded(target);
             Optional<TargetSettings> settings = catalog.find(target, after);
             if (settings.isEmpty()) {
                 trees.find(target).ifPresent(removed::add);
@@ -111,7 +112,6 @@ final class CatalogChanges {
 
     private void refuseRemovalInUse(ModelId model, @Nullable NormalizedNode after) {
         Set<TargetId> users = trees.configurable().stream()
-                .filter(target -> trees.require(target).served().model().id().equals(model))
                 .filter(target -> catalog.find(target, after)
                         .filter(settings -> settings.model().equals(model))
                         .isPresent())

@@ -3,6 +3,7 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.catalog.TargetOperations;
 import dev.trimtab.core.store.Base;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -16,6 +17,8 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import dev.trimtab.model.YangSource;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -132,9 +135,25 @@ final class LinkCheck {
             List<Path> places =
                     part.migrated().isPresent() || isRemoved(target) ? List.of(Path.ROOT) : overwritten(part);
             if (!places.isEmpty()) {
-                checkReferrers(target, present.served().model().id().name(), places, models.get());
+                String model = present.served().model().id().name();
+                requireReferrersLoaded(model);
+                checkReferrers(target, model, places, models.get());
             }
         }));
+    }
+
+    /** Of a model that is still being loaded only the text is known. */
+    private void requireReferrersLoaded(String model) {
+        trees.loading().forEach((target, loading) -> {
+            if (loading.sources().stream()
+                    .map(YangSource::text)
+                    .anyMatch(text -> text.contains(":refers-to") && text.contains(model))) {
+                throw new Failure.Unavailable(
+                                "a target that may refer to what is deleted, whose model is still being loaded,",
+                                Duration.ofSeconds(5))
+                        .asException();
+            }
+        });
     }
 
     private static List<Path> overwritten(Candidate.Part part) {
@@ -207,6 +226,7 @@ final class LinkCheck {
                 return Optional.of(new Tree(
                         part.tree().served(), Tree.rootOf(TreeEdits.after(part.modification())), part::indexes));
             }
+            trees.requireLoaded(target);
             return trees.find(target).map(WorkingTree::ground).map(ground -> {
                 reads.put(target, ground.base());
                 return Tree.of(ground);

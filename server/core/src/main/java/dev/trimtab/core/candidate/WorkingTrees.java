@@ -3,6 +3,7 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
 import java.util.HashSet;
@@ -20,6 +21,9 @@ public final class WorkingTrees {
     /** Revisions go on where they were when a target of the same name comes back. */
     private final Map<TargetId, Base> removed = new ConcurrentHashMap<>();
 
+    /** The targets that have no tree yet, each with the model that it waits for. */
+    private final Map<TargetId, ModelDescription> loading = new ConcurrentHashMap<>();
+
     private final AtomicLong proposals = new AtomicLong();
     private volatile long term;
 
@@ -33,12 +37,38 @@ public final class WorkingTrees {
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}
      */
     public WorkingTree require(TargetId target) {
+        requireLoaded(target);
         return find(target).orElseThrow(() -> Targets.notFound(target));
+    }
+
+    /** @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} while the target's model is being loaded */
+    void requireLoaded(TargetId target) {
+        if (loading.containsKey(target)) {
+            throw Targets.stillLoading(target);
+        }
+    }
+
+    /** The targets that have no tree yet, each with the model that it waits for. */
+    public Map<TargetId, ModelDescription> loading() {
+        return Map.copyOf(loading);
+    }
+
+    /** The target has no tree until one is {@linkplain #put put}. */
+    public void beginLoading(TargetId target, ModelDescription model) {
+        loading.put(target, model);
+        trees.remove(target);
+    }
+
+    /** The target gets no tree after all; its revisions go on from {@code base}. */
+    public void abandonLoading(TargetId target, Base base) {
+        removed.put(target, base);
+        loading.remove(target);
     }
 
     /** The targets that {@code /system/targets} names: all but {@code system} itself. */
     public Set<TargetId> configurable() {
-        Set<TargetId> targets = new HashSet<>(trees.keySet());
+        Set<TargetId> targets = new HashSet<>(loading.keySet());
+        targets.addAll(trees.keySet());
         targets.remove(TargetId.SYSTEM);
         return targets;
     }
@@ -59,7 +89,7 @@ public final class WorkingTrees {
                 .allMatch(base -> committed(base.getKey()).equals(base.getValue()));
     }
 
-    private Base committed(TargetId target) {
+    public Base committed(TargetId target) {
         return base(target, WorkingTree::committed);
     }
 
@@ -73,6 +103,7 @@ public final class WorkingTrees {
     /** The committed trees of now, for who builds on them without committing. */
     WorkingTrees frozen() {
         var frozen = new WorkingTrees();
+        frozen.loading.putAll(loading);
         trees.forEach((target, tree) -> frozen.trees.put(target, tree.frozen()));
         frozen.removed.putAll(removed);
         return frozen;
@@ -94,6 +125,7 @@ public final class WorkingTrees {
     public void put(WorkingTree tree) {
         trees.put(tree.target(), tree);
         removed.remove(tree.target());
+        loading.remove(tree.target());
     }
 
     public void remove(TargetId target) {

@@ -52,7 +52,7 @@ public final class ModelOperations {
      *     FailedPrecondition} when it is built in
      */
     public static Operation remove(Models models, ModelId id) {
-        if (models.find(id).isEmpty()) {
+        if (models.findLoaded(id).isEmpty() && models.settings(id).isEmpty()) {
             throw new Failure.NotFound("model " + id + " is not loaded").asException();
         }
         if (models.settings(id).isEmpty()) {

@@ -38,11 +38,18 @@ final class CheckpointLoader {
     private final CheckpointFolder folder;
     private final Catalogs catalogs;
     private final ModelReplay models;
+    private final LateTargets late;
     private final Publisher publisher;
     private final Targets present;
 
     CheckpointLoader(
-            CheckpointFolder folder, Catalogs catalogs, ModelReplay models, Publisher publisher, Targets present) {
+            CheckpointFolder folder,
+            Catalogs catalogs,
+            ModelReplay models,
+            LateTargets late,
+            Publisher publisher,
+            Targets present) {
+        this.late = late;
         this.folder = folder;
         this.catalogs = catalogs;
         this.models = models;
@@ -56,14 +63,16 @@ final class CheckpointLoader {
         SavedTarget system = targets.removeFirst();
         show(system, catalogs.models().system());
         models.follow(EVERYTHING, publisher.systemRoot());
-        checkpoint
-                .earlier()
-                .forEach(saved -> present.recall(
-                        read(saved, models.require(saved.model())).snapshot(saved.transaction(), saved.time())));
+        targets.removeIf(saved -> late.defer(saved, served -> read(saved, served)));
+        checkpoint.earlier().forEach(saved -> late.recall(saved.target(), () -> recall(saved)));
         targets.forEach(saved -> show(saved, models.require(saved.model())));
         var change = new TargetChange(system.model(), system.base().revision(), EVERYTHING);
         publisher.followCatalog(new Transaction(
                 checkpoint.transaction(), system.time(), "", "", IdempotencyKey.NONE, Map.of(TargetId.SYSTEM, change)));
+    }
+
+    private void recall(SavedTarget saved) {
+        present.recall(read(saved, models.require(saved.model())).snapshot(saved.transaction(), saved.time()));
     }
 
     private void show(SavedTarget saved, ServedModel served) {

@@ -94,9 +94,14 @@ final class Checkpoints {
         if (next == Long.MAX_VALUE && writing.isDone()) {
             next = saved + Math.max(folder.every(), PAUSE * (passed - saved));
         }
-        if (passed >= next) {
+        if (passed >= next && isComplete()) {
             begin();
         }
+    }
+
+    /** A checkpoint would lack the targets that wait for their model, and replace the files that they are yet to be read from. */
+    private boolean isComplete() {
+        return trees.loading().isEmpty();
     }
 
     private void begin() {
@@ -182,7 +187,7 @@ final class Checkpoints {
     /** Saves what the next start would have to replay, and waits for it. */
     void end() {
         writing.join();
-        if (passed - saved >= folder.every() / AT_END) {
+        if (passed - saved >= folder.every() / AT_END && isComplete()) {
             begin();
             writing.join();
         }

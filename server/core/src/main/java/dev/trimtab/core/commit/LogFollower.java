@@ -58,6 +58,7 @@ final class LogFollower {
     private final Targets targets;
     private final Publisher publisher;
     private final ModelReplay models;
+    private final LateTargets late;
     private final IdempotencyKeys keys;
     private final WorkingTrees trees;
     private final Map<UUID, Built> proposed = new HashMap<>();
@@ -72,7 +73,8 @@ final class LogFollower {
         this.catalogs = catalogs;
         this.targets = targets;
         this.models = new ModelReplay(catalogs);
-        this.publisher = new Publisher(catalogs, trees, models, targets);
+        this.late = new LateTargets(store, models, trees, targets);
+        this.publisher = new Publisher(catalogs, trees, models, late, targets);
         this.keys = keys;
         this.trees = trees;
         var system = new WorkingTree(TargetId.SYSTEM, catalogs.models().system(), Base.NONE);
@@ -97,7 +99,7 @@ final class LogFollower {
                     + " are deleted, and no saved configuration is whole: restore a backup");
         }
         newest.ifPresent(checkpoint -> {
-            new CheckpointLoader(folder, catalogs, models, publisher, targets).show(checkpoint);
+            new CheckpointLoader(folder, catalogs, models, late, publisher, targets).show(checkpoint);
             trees.restoreRemoved(checkpoint.removed());
             keys.restore(checkpoint.keys());
             followed = checkpoint.transaction();
@@ -127,6 +129,7 @@ final class LogFollower {
 
     /** Saves what the next start would have to replay. */
     void end() {
+        models.end();
         if (checkpoints != null) {
             checkpoints.end();
         }
@@ -196,7 +199,7 @@ final class LogFollower {
                 }
             }
         }
-        models.finish();
+        showLoaded();
         if (checkpoints != null) {
             checkpoints.look();
         }
@@ -209,15 +212,30 @@ final class LogFollower {
         if (last > looked) {
             looked = last; // a transaction that does not apply is told once, not at each look
             follow();
+        } else {
+            showLoaded();
         }
+    }
+
+    private void showLoaded() {
+        models.finish();
+        late.showLoaded();
     }
 
     private void replay(Transaction transaction, UUID proposal) {
         var changes = new TreeMap<TargetId, TargetChange>(SYSTEM_FIRST);
         changes.putAll(transaction.targets());
         changes.forEach((target, change) -> {
+            if (late.waits(target, change.model(), transaction)) {
+                late.add(
+                        target,
+                        new Base(change.revision(), proposal),
+                        tree -> replay(tree, change, transaction, proposal).snapshot());
+                return;
+            }
             WorkingTree tree = tree(target, change);
-            replay(tree, change, transaction, proposal);
+            Replayed replayed = replay(tree, change, transaction, proposal);
+            publisher.show(tree, replayed.snapshot(), change.edits(), replayed.octets());
             if (target.equals(TargetId.SYSTEM)) {
                 models.follow(change.edits(), publisher.systemRoot());
             }
@@ -236,7 +254,10 @@ final class LogFollower {
         });
     }
 
-    private void replay(WorkingTree tree, TargetChange change, Transaction transaction, UUID proposal) {
+    /** @param octets what the tree does not share with the one before it */
+    private record Replayed(TargetSnapshot snapshot, long octets) {}
+
+    private static Replayed replay(WorkingTree tree, TargetChange change, Transaction transaction, UUID proposal) {
         WorkingTree.BaseSnapshot ground = tree.committed();
         DataTreeModification modification = ground.modify();
         TreeEdits.apply(modification, tree.served().model(), change.edits());
@@ -245,7 +266,7 @@ final class LogFollower {
             DataTreeCandidateTip tip = ground.prepare(modification);
             TargetSnapshot snapshot =
                     tree.commit(proposal, ground, tip, tree.follow(tip), transaction.index(), transaction.time());
-            publisher.show(tree, snapshot, change.edits(), TreeFootprint.octets(tip));
+            return new Replayed(snapshot, TreeFootprint.octets(tip));
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             throw new IllegalStateException(
                     "transaction " + transaction.index() + " of the log does not apply to target " + tree.target(), e);

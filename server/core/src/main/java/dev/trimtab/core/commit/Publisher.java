@@ -29,9 +29,11 @@ final class Publisher {
     private final TargetCatalog catalog;
     private final WorkingTrees trees;
     private final ModelReplay models;
+    private final LateTargets late;
     private final Targets targets;
 
-    Publisher(Catalogs catalogs, WorkingTrees trees, ModelReplay models, Targets targets) {
+    Publisher(Catalogs catalogs, WorkingTrees trees, ModelReplay models, LateTargets late, Targets targets) {
+        this.late = late;
         this.catalog = catalogs.targets();
         this.trees = trees;
         this.models = models;
@@ -88,7 +90,8 @@ final class Publisher {
     private void configure(TargetSettings settings, Transaction transaction) {
         ModelId model = settings.model();
         WorkingTree tree = trees.find(settings.target()).orElse(null);
-        if (tree == null || !tree.served().model().id().equals(model)) {
+        if ((tree == null || !tree.served().model().id().equals(model))
+                && !late.waits(settings.target(), model, transaction)) {
             ServedModel served = models.require(model);
             WorkingTree fresh = trees.freshCommitted(settings.target(), served);
             show(fresh, fresh.snapshot(transaction.index(), transaction.time()), List.of(), 0);
@@ -97,6 +100,7 @@ final class Publisher {
     }
 
     private void forget(TargetId target) {
+        late.drop(target);
         trees.remove(target);
         targets.remove(target);
     }

@@ -82,6 +82,10 @@ final class Status {
     }
 
     private void look(TargetId target, List<Event> events) {
+        if (sources.targets().loading().contains(target)) {
+            unsettled.add(target);
+            return;
+        }
         boolean isConfigured = isConfigured(target);
         if (sources.targets().find(target).isPresent() == isConfigured) {
             unsettled.remove(target);
@@ -121,7 +125,7 @@ final class Status {
     }
 
     private void look(ModelId id, List<Event> events) {
-        Optional<LoadedModel> model = sources.models().find(id).map(ServedModel::model);
+        Optional<LoadedModel> model = sources.models().findLoaded(id).map(ServedModel::model);
         if (model.isEmpty()) {
             if (models.remove(id) != null) {
                 events.add(new Event.ModelGone(id));

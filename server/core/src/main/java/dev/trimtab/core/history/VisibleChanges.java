@@ -29,7 +29,7 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
      */
     public TargetChange of(TargetChange change, Principal reader, TargetId target, UnaryOperator<Visibility> less) {
         PolicyDecision decision = authorizer.decide(reader, Action.READ, target);
-        List<Edit> seen = models.find(change.model())
+        List<Edit> seen = models.findLoaded(change.model())
                 .map(served -> served.model())
                 .map(model -> VisibleEdits.of(
                         model,

@@ -47,14 +47,8 @@ public final class PickService {
         if (limit < 1 || limit > LIMIT_MAX) {
             throw new Failure.Malformed(leaf, "limit is " + limit + "; it must be 1 to " + LIMIT_MAX).asException();
         }
-        Instance instance = visible.resolve(leaf);
-        if (!visible.visibility().visible(instance.path())) {
-            throw new Failure.NotFound(leaf + " does not exist").asException();
-        }
+        Instance instance = visibleLeaf(visible, leaf);
         SchemaNode schema = instance.schema();
-        if (schema.kind() != SchemaNode.Kind.LEAF && schema.kind() != SchemaNode.Kind.LEAF_LIST) {
-            throw new Failure.Malformed(leaf, leaf + " is no leaf").asException();
-        }
         Optional<Plugin> plugin = plugins.find(visible.model().id());
         List<PickedValue> values = plugin.filter(one -> one.picked().contains(schema.path()))
                 .map(one -> one.pick(
@@ -64,6 +58,26 @@ public final class PickService {
             plugin.ifPresent(Plugin::requireAvailable); // it may be one that knew some
         }
         return list(values, prefix, limit);
+    }
+
+    /** As {@link #pick}, but all the values that the model itself allows; its code is not asked. */
+    public List<String> all(VisibleTarget visible, Supplier<List<VisibleTarget>> all, Path leaf) {
+        return ofModel(visible, all, visibleLeaf(visible, leaf)).stream()
+                .map(PickedValue::value)
+                .distinct()
+                .toList();
+    }
+
+    private static Instance visibleLeaf(VisibleTarget visible, Path leaf) {
+        Instance instance = visible.resolve(leaf);
+        if (!visible.visibility().visible(instance.path())) {
+            throw new Failure.NotFound(leaf + " does not exist").asException();
+        }
+        SchemaNode.Kind kind = instance.schema().kind();
+        if (kind != SchemaNode.Kind.LEAF && kind != SchemaNode.Kind.LEAF_LIST) {
+            throw new Failure.Malformed(leaf, leaf + " is no leaf").asException();
+        }
+        return instance;
     }
 
     private static List<PickedValue> ofModel(VisibleTarget visible, Supplier<List<VisibleTarget>> all, Instance leaf) {

@@ -67,6 +67,20 @@ public final class ReadService {
                 .toList();
     }
 
+    /** The targets that {@link #all} leaves out because their model is still being loaded. */
+    public List<TargetId> loading(Principal principal) {
+        return targets.loading().stream()
+                .filter(target ->
+                        authorizer.decide(principal, Action.READ, target).allowsAnything())
+                .toList();
+    }
+
+    /** As {@link #all}, for work that must leave none out: {@code Unavailable} while one is {@link #loading}. */
+    public List<VisibleTarget> every(Principal principal) {
+        targets.requireLoaded(loading(principal)::contains);
+        return all(principal, Action.READ);
+    }
+
     /** One target as {@code principal} may see it; empty if there is nothing that it may see. */
     public Optional<VisibleTarget> find(Principal principal, Action action, TargetId target) {
         PolicyDecision decision = authorizer.decide(principal, action, target);

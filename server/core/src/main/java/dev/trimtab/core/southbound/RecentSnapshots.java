@@ -96,7 +96,9 @@ public final class RecentSnapshots {
 
     /** False if a backend was sent a configuration that is no longer kept here. A replay of the log finds it again. */
     public synchronized boolean isComplete() {
+        List<TargetId> loading = targets.loading(); // the log is yet to be replayed for them
         return store.held().entrySet().stream()
+                .filter(held -> !loading.contains(held.getKey().target()))
                 .filter(held -> targets.backends(held.getKey().target())
                         .contains(held.getKey().name()))
                 .allMatch(held -> held.getValue().stream()

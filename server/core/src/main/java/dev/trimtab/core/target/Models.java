@@ -3,18 +3,24 @@ package dev.trimtab.core.target;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +35,8 @@ public final class Models {
     private final ServedModel system;
     private final Map<ModelId, Entry> builtIn;
     private final List<Consumer<ModelId>> listeners = new CopyOnWriteArrayList<>();
+    private final Map<ModelId, ModelSettings> loading = new ConcurrentHashMap<>();
+    private final Executor background;
     private volatile Map<ModelId, Entry> entries;
 
     private record Entry(ServedModel served, Optional<ModelSettings> settings) {}
@@ -40,6 +48,12 @@ public final class Models {
      * @param others what the program's own plugins brought; a name and version at most once
      */
     public Models(ServedModel system, List<ServedModel> others) {
+        this(system, others, halfOfTheCores());
+    }
+
+    /** The same, with what loads large models. */
+    public Models(ServedModel system, List<ServedModel> others, Executor background) {
+        this.background = background;
         this.system = system;
         Map<ModelId, Entry> all = new TreeMap<>(ORDER);
         all.put(system.model().id(), new Entry(system, Optional.empty()));
@@ -50,6 +64,34 @@ public final class Models {
         }
         builtIn = Collections.unmodifiableMap(all);
         entries = builtIn;
+    }
+
+    /** Its threads end when they are idle. */
+    private static Executor halfOfTheCores() {
+        int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        var pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().name("trimtab-model-loader").daemon().factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    public Executor background() {
+        return background;
+    }
+
+    /** The large models that have an entry and are not served yet. */
+    public Set<ModelId> loading() {
+        return Collections.unmodifiableSet(loading.keySet());
+    }
+
+    /** Notes that a model has an entry, and will be {@linkplain #add added} when it is loaded. */
+    public void beginLoading(ModelSettings settings) {
+        loading.put(settings.description().id(), settings);
     }
 
     private static List<Integer> numbers(ModelId id) {
@@ -79,18 +121,32 @@ public final class Models {
 
     /** The models that {@code /system/models} has an entry for. */
     public Set<ModelId> added() {
-        return entries.entrySet().stream()
-                .filter(entry -> entry.getValue().settings().isPresent())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toUnmodifiableSet());
+        Set<ModelId> added = new HashSet<>(loading.keySet());
+        entries.forEach((id, entry) -> entry.settings().ifPresent(_ -> added.add(id)));
+        return added;
     }
 
     /** A model's entry in {@code /system/models}; empty for one that has none. */
     public Optional<ModelSettings> settings(ModelId id) {
-        return Optional.ofNullable(entries.get(id)).flatMap(Entry::settings);
+        return Optional.ofNullable(loading.get(id))
+                .or(() -> Optional.ofNullable(entries.get(id)).flatMap(Entry::settings));
     }
 
+    /**
+     * Empty for a model that the server does not have.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} while it is being loaded
+     */
     public Optional<ServedModel> find(ModelId id) {
+        if (loading.containsKey(id)) {
+            throw new Failure.Unavailable("model " + id + ", which is still being loaded,", Duration.ofSeconds(5))
+                    .asException();
+        }
+        return findLoaded(id);
+    }
+
+    /** Empty also while it is being loaded. */
+    public Optional<ServedModel> findLoaded(ModelId id) {
         return Optional.ofNullable(entries.get(id)).map(Entry::served);
     }
 
@@ -130,6 +186,7 @@ public final class Models {
                 changed.put(id, entry);
             }
             entries = Collections.unmodifiableMap(changed);
+            loading.remove(id);
         }
         listeners.forEach(listener -> listener.accept(id));
     }

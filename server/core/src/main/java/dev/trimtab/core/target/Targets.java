@@ -9,6 +9,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.tree.TreeFootprint;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -43,6 +45,7 @@ public final class Targets {
     private final Map<TargetId, Map<String, Report>> reports = new ConcurrentHashMap<>();
     private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<TargetSnapshot>> followers = new CopyOnWriteArrayList<>();
+    private final Set<TargetId> loading = ConcurrentHashMap.newKeySet();
     private final ChangeFeed feed;
     private final Object writers = new Object();
 
@@ -55,8 +58,53 @@ public final class Targets {
         return feed;
     }
 
+    /**
+     * Empty for a target that does not exist.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} while its model is being loaded
+     */
     public Optional<TargetView> find(TargetId target) {
+        if (loading.contains(target)) {
+            throw stillLoading(target);
+        }
         return Optional.ofNullable(views.get(target));
+    }
+
+    /** Empty also while the target's model is being loaded. */
+    public Optional<TargetView> findLoaded(TargetId target) {
+        return Optional.ofNullable(views.get(target));
+    }
+
+    /** The targets that exist, and have settings, but no trees yet: their model is being loaded. In the order of their names. */
+    public List<TargetId> loading() {
+        return loading.stream().sorted().toList();
+    }
+
+    /** For work on {@link #all} that must not leave out any of the targets that {@code needed} names. */
+    public void requireLoaded(Predicate<TargetId> needed) {
+        loading.stream().filter(needed).findAny().ifPresent(target -> {
+            throw stillLoading(target);
+        });
+    }
+
+    /** What a request for a target answers while its model is being loaded. */
+    public static FailureException stillLoading(TargetId target) {
+        return new Failure.Unavailable(
+                        "target " + target + ", whose model is still being loaded,", Duration.ofSeconds(5))
+                .asException();
+    }
+
+    /** Until {@link #endLoading} the target has no trees, and nobody is told of its settings. */
+    public void beginLoading(TargetId target) {
+        loading.add(target);
+        views.remove(target);
+    }
+
+    public void endLoading(TargetId target) {
+        loading.remove(target);
+        if (views.containsKey(target) && settings.containsKey(target)) {
+            listeners.forEach(listener -> listener.accept(target));
+        }
     }
 
     /**
@@ -83,9 +131,10 @@ public final class Targets {
         return settings(target).map(one -> one.backends().keySet()).orElse(Set.of());
     }
 
-    /** In the order of their names; {@code system} is one of them. */
+    /** In the order of their names; {@code system} is one of them, those that are {@link #loading} are not. */
     public List<TargetView> all() {
         return views.values().stream()
+                .filter(view -> !loading.contains(view.snapshot().target()))
                 .sorted(Comparator.comparing(view -> view.snapshot().target()))
                 .toList();
     }
@@ -223,7 +272,7 @@ public final class Targets {
 
     public void configure(TargetSettings target) {
         @Nullable TargetSettings before = settings.put(target.target(), target);
-        if (!target.equals(before)) {
+        if (!target.equals(before) && !loading.contains(target.target())) {
             listeners.forEach(listener -> listener.accept(target.target()));
         }
     }

@@ -8,7 +8,10 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -18,9 +21,11 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -64,8 +69,33 @@ public final class Canonicalization {
      * @param report gets sentences for the operator: what was changed, and what was kept. They have paths, and no values but keys
      */
     public static void run(TransactionService transactions, Targets targets, Consumer<String> report) {
+        run(transactions, targets.all(), report);
+    }
+
+    /** Converts the targets whose model is being loaded now, each when it is there. Ask before {@link #run}. */
+    public static Optional<Controller> ofLoading(
+            TransactionService transactions, Targets targets, Consumer<String> report) {
+        List<TargetId> left = new ArrayList<>(targets.loading());
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Periodic.onLeader("canonical-values", Duration.ofSeconds(2), () -> {
+            List<TargetId> loaded = new ArrayList<>(left);
+            loaded.removeAll(targets.loading());
+            run(
+                    transactions,
+                    loaded.stream()
+                            .map(targets::findLoaded)
+                            .flatMap(Optional::stream)
+                            .toList(),
+                    report);
+            left.removeAll(loaded);
+        }));
+    }
+
+    private static void run(TransactionService transactions, List<TargetView> views, Consumer<String> report) {
         var run = new Canonicalization(transactions, report);
-        targets.all().forEach(view -> run.conversions.put(view.snapshot().target(), new Conversion(view.snapshot())));
+        views.forEach(view -> run.conversions.put(view.snapshot().target(), new Conversion(view.snapshot())));
         while (!run.commit()) {
             // A target was refused, and has been adjusted or left out.
         }

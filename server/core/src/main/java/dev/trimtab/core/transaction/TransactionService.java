@@ -558,7 +558,7 @@ public final class TransactionService implements AutoCloseable {
         if (decision.isEverything()) {
             return true;
         }
-        SchemaNode root = targets.find(operation.target())
+        SchemaNode root = targets.findLoaded(operation.target())
                 .map(target -> target.model().root())
                 .orElse(null);
         PolicyDecision.Access access = decision.access(RulePath.of(root, operation.path()));

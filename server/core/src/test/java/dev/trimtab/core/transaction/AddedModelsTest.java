@@ -52,6 +52,18 @@ class AddedModelsTest {
     }
 
     @Test
+    void storedModelLoadsWhateverIsAskedOfNewOnes() {
+        String two = TEXT.replace("leaf watts", "leaf volts { type uint8; } leaf watts");
+        server.commit(lamp("1.0.0", two), target("hall", "1.0.0"));
+
+        server.restart(TestModels.all(), TransactionSettings.DEFAULT.withModels(new ModelBounds(9, 1000, 9, 1)));
+
+        assertThat(server.commit(update(new TargetId("hall"), "/volts", "12")).index())
+                .isPositive();
+        assertThat(violations(lamp("1.1.0", two)).getFirst().message()).contains("beyond 1 nodes");
+    }
+
+    @Test
     void oneTransactionAddsAModelATargetAndItsConfiguration() {
         server.commit(lamp("1.0.0", TEXT), target("hall", "1.0.0"), update(new TargetId("hall"), "/watts", "40"));
 

@@ -41,7 +41,7 @@ public record Exporter(ReadService reads, SealingKeys keys) {
      */
     public Export export(Principal principal, List<TargetId> named, Map<String, FileText> earlier) {
         List<VisibleTarget> targets = named.isEmpty()
-                ? reads.all(principal, Action.READ).stream()
+                ? reads.every(principal).stream()
                         .filter(one -> !one.view().snapshot().target().equals(TargetId.SYSTEM)
                                 || one.visibility().seesAllOf(Path.ROOT))
                         .toList()

@@ -48,6 +48,7 @@ public record Recovery(Services services, Planner planner) {
      * @throws FileException with what is wrong in its files; nothing is restored then
      */
     public Result run(Principal principal, GitSettings git, List<Sealed.Key> keys) {
+        services.targets().requireLoaded(_ -> true);
         for (TargetView view : services.targets().all()) {
             TargetId target = view.snapshot().target();
             if (!target.equals(TargetId.SYSTEM)

@@ -48,6 +48,7 @@ public record Services(
     }
 
     List<TargetId> targetsOf(RepositorySettings repository) {
+        targets.requireLoaded(target -> isIn(repository, target));
         return targets.all().stream()
                 .map(view -> view.snapshot().target())
                 .filter(target -> isIn(repository, target))

@@ -6,6 +6,7 @@ import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.node.ListEntries;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -30,10 +31,12 @@ final class AetherPatch {
     private static final String UNDEFINED = "undefined";
 
     private final TargetId target;
+    private final AetherNumbers numbers;
     private final List<Operation> operations = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
 
-    AetherPatch(TargetId target) {
+    AetherPatch(TargetId target, ModelId model) {
+        this.numbers = new AetherNumbers(model);
         this.target = target;
     }
 
@@ -52,7 +55,8 @@ final class AetherPatch {
             clean(object);
             Path path = path(element.path(), element, object);
             if (path != null) {
-                operations.add(new Operation.Update(target, path, new Value.Json(Json.bytes(object), false)));
+                operations.add(new Operation.Update(
+                        target, path, new Value.Json(Json.bytes(numbers.fromRoc(target, element, object)), false)));
             }
         }
     }
@@ -128,8 +132,13 @@ final class AetherPatch {
         return entry;
     }
 
+    /** The target that the {@code additionalProperties} of an object name; ROC 2.0 calls it {@code target}. */
+    static String targetOf(JsonNode additional, String otherwise) {
+        return additional.path("enterprise-id").asText(additional.path("target").asText(otherwise));
+    }
+
     /** Takes out what is about the objects, at every level. */
-    private static void clean(JsonNode node) {
+    static void clean(JsonNode node) {
         if (node instanceof ObjectNode object && object.has(ADDITIONAL)) {
             String unchanged = object.remove(ADDITIONAL).path("unchanged").asText("");
             Arrays.stream(unchanged.split(",", -1)).map(String::strip).forEach(object::remove);

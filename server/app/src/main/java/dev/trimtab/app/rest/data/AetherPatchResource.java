@@ -39,8 +39,12 @@ public final class AetherPatchResource {
     private static final String UNDEFINED = "undefined";
     private static final Set<String> MEMBERS = Set.of("default-target", "Updates", "Deletes", "Extensions");
     /** Those that say nothing any more are read and left alone. */
-    private static final Set<String> EXTENSIONS =
-            Set.of("transaction-strategy-111", "change-name-100", "model-version-101", "model-type-102");
+    private static final Set<String> EXTENSIONS = Set.of(
+            "transaction-strategy-111",
+            "change-name-100",
+            "model-version-101",
+            "model-type-102",
+            "transaction-info-110");
 
     private final Configurations configurations;
     private final OtherVersionWrites writes;
@@ -120,7 +124,7 @@ public final class AetherPatchResource {
                     TargetId target = target(object, fallback);
                     LoadedModel model =
                             models.computeIfAbsent(target, _ -> model(principal, target, element.getKey(), versions));
-                    AetherPatch patch = patches.computeIfAbsent(target, AetherPatch::new);
+                    AetherPatch patch = patches.computeIfAbsent(target, _ -> new AetherPatch(target, model.id()));
                     SchemaNode node = element(model, element.getKey());
                     if (part.equals("Deletes")) {
                         patch.delete(node, object);
@@ -145,7 +149,7 @@ public final class AetherPatchResource {
     }
 
     private static TargetId target(JsonNode object, String fallback) {
-        String name = object.path(AetherPatch.ADDITIONAL).path("enterprise-id").asText(fallback);
+        String name = AetherPatch.targetOf(object.path(AetherPatch.ADDITIONAL), fallback);
         if (name.isEmpty()) {
             throw Json.malformed("an object has no target: neither default-target nor enterprise-id is given");
         }

@@ -125,7 +125,12 @@ public final class ModelReads {
             return;
         }
         try {
-            visible.json(match.get(), options, ctx.outputStream());
+            if (NodeUrls.isOfRoc(ctx) && !options.strict()) {
+                new AetherNumbers(visible.model().id())
+                        .toRoc(match.get().instance().schema(), visible.json(match.get(), options), ctx.outputStream());
+            } else {
+                visible.json(match.get(), options, ctx.outputStream());
+            }
         } catch (IOException e) {
             throw new ClientLeftException(e);
         }

@@ -58,7 +58,7 @@ public final class ModelWrites {
     /** Makes the node what the body says; with {@code If-None-Match: *} only if it does not exist. */
     public void put(Context ctx, Principal principal) {
         ModelRequest request = request(ctx, principal, Verb.PUT);
-        Value value = body(ctx);
+        Value value = body(ctx, request);
         Operation operation = ANYTHING.equals(ctx.header("If-None-Match"))
                 ? new Operation.Create(request.target(), request.path(), value)
                 : new Operation.Replace(request.target(), request.path(), value);
@@ -69,8 +69,8 @@ public final class ModelWrites {
     public void post(Context ctx, Principal principal) {
         ModelRequest request = request(ctx, principal, Verb.POST);
         Operation operation = request.place().kind() == Resource.Kind.LIST
-                ? new Operation.Create(request.target(), newEntry(ctx, request), body(ctx))
-                : new Operation.Update(request.target(), request.path(), body(ctx));
+                ? new Operation.Create(request.target(), newEntry(ctx, request), body(ctx, request))
+                : new Operation.Update(request.target(), request.path(), body(ctx, request));
         change(ctx, principal, request, List.of(operation), Created.ALWAYS);
     }
 
@@ -83,8 +83,8 @@ public final class ModelWrites {
         if (!query.truth("create", false)) {
             request.place().entry().ifPresent(entry -> operations.add(new Operation.Require(request.target(), entry)));
         }
-        operations.addAll(MergePatch.operations(
-                request.target(), request.place(), Json.withoutByteOrderMark(ctx.bodyAsBytes()), strict));
+        operations.addAll(
+                MergePatch.operations(request.target(), request.place(), AetherBodies.of(ctx, request), strict));
         change(ctx, principal, request, operations, Created.NEVER, WriteOptions.of(ctx, query, settings));
     }
 
@@ -107,9 +107,8 @@ public final class ModelWrites {
         return WriteOptions.of(ctx, urls.query(ctx, WriteOptions.PARAMETERS), settings);
     }
 
-    private static Value body(Context ctx) {
-        return new Value.Json(
-                Json.withoutByteOrderMark(ctx.bodyAsBytes()), Media.ofBody(ctx).strict());
+    private static Value body(Context ctx, ModelRequest request) {
+        return new Value.Json(AetherBodies.of(ctx, request), Media.ofBody(ctx).strict());
     }
 
     /** The path of the entry in the body, whose keys say where it goes. */

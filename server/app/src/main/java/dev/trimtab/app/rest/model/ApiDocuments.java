@@ -68,7 +68,11 @@ public final class ApiDocuments {
     /** The document of what all models share, or one of the newest patch of a model; as YAML it is the same text, since a JSON text is one of YAML 1.2. */
     public void document(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        String url = "/" + String.join("/", Urls.segments(ctx.req().getRequestURI()));
+        send(ctx, "/" + String.join("/", Urls.segments(ctx.req().getRequestURI())));
+    }
+
+    /** Answers with the document of that URL. */
+    public void send(Context ctx, String url) {
         ctx.contentType(url.endsWith(".yaml") ? "application/yaml" : Media.JSON.type());
         String json = url.replaceFirst("\\.yaml$", ".json");
         if (json.equals(CommonApi.URL)) {

@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /** The OpenAPI document of what all models share. People write it in {@code api-v1.yaml}; it is served as JSON. */
 public final class CommonApi {
-    static final String URL = "/openapi/api/v1.json";
+    public static final String URL = "/openapi/api/v1.json";
 
     private static final byte[] DOCUMENT = read();
 

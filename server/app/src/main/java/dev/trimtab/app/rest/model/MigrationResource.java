@@ -128,7 +128,7 @@ public final class MigrationResource {
     }
 
     private List<TargetId> others(ModelId model, Principal principal) {
-        return reads.all(principal, Action.READ).stream()
+        return reads.every(principal).stream()
                 .map(visible -> visible.view().snapshot())
                 .filter(target -> target.model().id().name().equals(model.name()))
                 .filter(target -> !target.model().id().equals(model))

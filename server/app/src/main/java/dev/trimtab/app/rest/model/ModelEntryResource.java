@@ -53,7 +53,7 @@ public final class ModelEntryResource {
                 ? new Operation.Create(TargetId.SYSTEM, path, body)
                 : new Operation.Replace(TargetId.SYSTEM, path, body);
         change(ctx, principal, operation);
-        models.find(id).ifPresent(served -> addWarnings(ctx, served.warnings()));
+        models.findLoaded(id).ifPresent(served -> addWarnings(ctx, served.warnings()));
     }
 
     private static void addWarnings(Context ctx, List<String> warnings) {

@@ -19,6 +19,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.YangSource;
 import io.javalin.http.Context;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The models that are loaded, and their YANG: {@code /api/v1/models}. Whoever is known may read them: they hold no configuration. */
 public final class ModelResource {
@@ -41,6 +42,10 @@ public final class ModelResource {
         for (ServedModel served : models.all()) {
             list.add(json(served.model(), principal));
         }
+        models.loading().stream()
+                .map(ModelId::toString)
+                .sorted()
+                .forEach(id -> body.withArrayProperty("loading").add(id));
         ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
     }
 
@@ -98,7 +103,10 @@ public final class ModelResource {
     private LoadedModel model(Context ctx) {
         String name = ctx.pathParam("model");
         String version = ctx.pathParam("version");
-        return models.all().stream()
+        Stream<ServedModel> loading = models.loading().stream()
+                .filter(id -> id.name().equals(name) && id.version().equals(version))
+                .map(models::require);
+        return Stream.concat(loading, models.all().stream())
                 .map(ServedModel::model)
                 .filter(model ->
                         model.id().name().equals(name) && model.id().version().equals(version))

@@ -72,6 +72,11 @@ public final class Configurations {
         return id == null ? reads.all(principal, Action.READ) : changeSets.all(principal, id);
     }
 
+    /** The targets that {@link #all} leaves out because their model is still being loaded. */
+    public List<TargetId> loading(Principal principal) {
+        return reads.loading(principal);
+    }
+
     /** Whether the query chooses configurations that are not committed, and change without a new revision. */
     public static boolean isDraft(Query query) {
         return query.text(CHANGE_SET) != null;

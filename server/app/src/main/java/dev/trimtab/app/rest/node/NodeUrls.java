@@ -18,35 +18,20 @@ import java.util.Set;
 public enum NodeUrls {
     /** {@code /{model}/{version}/{target}/...}, with a segment for each name and each key. */
     OF_MODEL {
-        private static final int SEGMENTS_BEFORE_PATH = 3;
 
         @Override
         TargetId target(Context ctx) {
-            return ModelRequest.target(Urls.segments(ctx.req().getRequestURI()).get(2));
+            return ModelRequest.target(segments(ctx).get(2));
         }
 
         @Override
         ResourcePath place(Context ctx, LoadedModel model) {
-            List<String> segments = Urls.segments(ctx.req().getRequestURI());
-            requireModel(model.id(), segments);
-            return ResourcePath.of(model, segments.subList(SEGMENTS_BEFORE_PATH, segments.size()));
+            return resolve(segments(ctx), model);
         }
 
         @Override
         boolean isFor(Context ctx, ModelId model) {
-            return isFor(model, Urls.segments(ctx.req().getRequestURI()));
-        }
-
-        private static boolean isFor(ModelId model, List<String> segments) {
-            return model.name().equals(segments.get(0)) && model.pathVersion().equals(segments.get(1));
-        }
-
-        private static void requireModel(ModelId model, List<String> segments) {
-            if (!isFor(model, segments)) {
-                throw new Failure.NotFound("target " + segments.get(2) + " has model " + model
-                                + ": its URLs begin with /" + model.name() + "/" + model.pathVersion())
-                        .asException();
-            }
+            return areOf(model, segments(ctx));
         }
 
         @Override
@@ -54,6 +39,30 @@ public enum NodeUrls {
             ModelId model = target.model().id();
             String root = "/" + model.name() + "/" + model.pathVersion() + "/" + target.target();
             return Urls.of(root, target.model().root(), path);
+        }
+    },
+
+    /** The URL of a node with one more segment, {@code /values}. */
+    OF_VALUES {
+        @Override
+        TargetId target(Context ctx) {
+            return OF_MODEL.target(ctx);
+        }
+
+        @Override
+        ResourcePath place(Context ctx, LoadedModel model) {
+            List<String> segments = segments(ctx);
+            return resolve(segments.subList(0, segments.size() - 1), model);
+        }
+
+        @Override
+        boolean isFor(Context ctx, ModelId model) {
+            return OF_MODEL.isFor(ctx, model);
+        }
+
+        @Override
+        public String url(TargetSnapshot target, Path path) {
+            return OF_MODEL.url(target, path);
         }
     },
 
@@ -100,6 +109,37 @@ public enum NodeUrls {
             return "/api/v1/targets/" + entry.elements().getLast().keys().get("name");
         }
     };
+
+    /** Below it the URLs of the model {@code aether} are served again, with answers in the forms of Aether's ROC. */
+    public static final String ROC = "/aether-roc-api";
+
+    private static final int SEGMENTS_BEFORE_PATH = 3;
+
+    /** Whether the URL of a node begins with {@link #ROC}. */
+    public static boolean isOfRoc(Context ctx) {
+        return ctx.req().getRequestURI().startsWith(ROC + "/aether/");
+    }
+
+    private static List<String> segments(Context ctx) {
+        return Urls.segments(ctx.req().getRequestURI().substring(isOfRoc(ctx) ? ROC.length() : 0));
+    }
+
+    private static ResourcePath resolve(List<String> segments, LoadedModel model) {
+        requireModel(model.id(), segments);
+        return ResourcePath.of(model, segments.subList(SEGMENTS_BEFORE_PATH, segments.size()));
+    }
+
+    private static boolean areOf(ModelId model, List<String> segments) {
+        return model.name().equals(segments.get(0)) && model.pathVersion().equals(segments.get(1));
+    }
+
+    private static void requireModel(ModelId model, List<String> segments) {
+        if (!areOf(model, segments)) {
+            throw new Failure.NotFound("target " + segments.get(2) + " has model " + model + ": its URLs begin with /"
+                            + model.name() + "/" + model.pathVersion())
+                    .asException();
+        }
+    }
 
     /** Query parameters that are part of the address. */
     Set<String> parameters() {

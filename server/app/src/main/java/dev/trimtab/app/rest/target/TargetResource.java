@@ -42,6 +42,9 @@ public final class TargetResource {
         ObjectNode body = Json.object();
         ArrayNode targets = body.putArray("targets");
         configurations.all(query, principal).forEach(target -> targets.add(json(target)));
+        configurations
+                .loading(principal)
+                .forEach(target -> body.withArrayProperty("loading").add(target.value()));
         ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
     }
 
@@ -51,6 +54,7 @@ public final class TargetResource {
         for (VisibleTarget target : configurations.all(query, principal)) {
             names.addObject().put("name", target.view().snapshot().target().value());
         }
+        configurations.loading(principal).forEach(target -> names.addObject().put("name", target.value()));
         ctx.contentType(Media.JSON.type()).result(Json.bytes(names));
     }
 

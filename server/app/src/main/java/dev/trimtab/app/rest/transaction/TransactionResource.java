@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** The history: {@code /api/v1/transactions}. */
 public final class TransactionResource {
-    static final String HEADER = "Trimtab-Transaction";
+    public static final String HEADER = "Trimtab-Transaction";
     private static final int LIMIT_DEFAULT = 50;
 
     private final History history;
