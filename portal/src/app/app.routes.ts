@@ -21,6 +21,8 @@ export const routes: Routes = [
       { path: 'targets/:target/rollouts/:id', title: 'Rollout', loadComponent: () => import('./pages/lifecycle/rollout').then(m => m.RolloutPage) },
       { path: 'targets/:target/edit', title: 'Edit', loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/new', title: 'New', data: { isNew: true }, loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
+      { path: 'targets/:target/guide', title: 'New', loadComponent: () => import('./pages/guide/guide').then(m => m.GuidePage) },
+      { path: 'targets/:target/setup', title: 'Set up', loadComponent: () => import('./pages/setup/setup').then(m => m.SetupPage) },
       { path: 'targets/:target/paste', title: 'Paste rows', loadComponent: () => import('./pages/paste/paste').then(m => m.PastePage) },
       { path: 'targets/:target/delete', title: 'Delete', loadComponent: () => import('./pages/delete/delete').then(m => m.DeletePage) },
       { path: 'search', title: 'Search', loadComponent: () => import('./pages/search/search').then(m => m.SearchPage) },

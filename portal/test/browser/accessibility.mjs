@@ -1,4 +1,5 @@
 // Whether a page is for everyone: axe finds nothing, and it fits into a phone.
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
 const AXE = readFileSync(new URL(import.meta.resolve('axe-core')), 'utf8');
@@ -35,4 +36,9 @@ export async function findings(page, onShown = () => undefined) {
     await onShown(width);
   }
   return found;
+}
+
+/** Takes a picture of a page at each width, and fails on any finding. */
+export async function look(portal, page, name) {
+  assert.deepEqual(await findings(page, width => portal.picture(page, `${name} ${width}`)), []);
 }

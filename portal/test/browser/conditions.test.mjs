@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, afterEach, before, it } from 'node:test';
 import { findings } from './accessibility.mjs';
-import { Portal } from './server.mjs';
+import { addModelAndTarget, Portal } from './server.mjs';
 
 const YANG = `module wall {
   yang-version 1.1; namespace "urn:example:wall"; prefix w;
@@ -25,15 +25,14 @@ afterEach(() => portal.leave());
 after(() => portal.request('DELETE', '/api/v1/targets/wall'));
 
 it('shows the fields that apply, offers what the other fields allow, and reorders a list', async () => {
-  await portal.request('PUT', '/api/v1/models/wall/1.0.0', { source: [{ 'file-name': 'wall.yang', text: YANG, implemented: true }] });
-  await portal.request('POST', '/api/v1/targets', { name: 'wall', model: 'wall', version: '1.0.0' });
+  const page = await addModelAndTarget(portal, 'wall', [{ name: 'wall.yang', mimeType: 'text/plain', buffer: Buffer.from(YANG) }]);
   const zone = [
     { name: 'inside', host: [{ name: 'printer' }] },
     { name: 'outside', host: [{ name: 'mail' }] },
   ];
   await portal.request('PUT', DATA, { zone, rule: [{ name: 'ping', protocol: 'icmp' }] });
 
-  const page = await portal.signedIn('targets/wall/new?path=/rule');
+  await page.getByRole('link', { name: 'Add to Rules' }).click();
   await page.getByLabel('Name').fill('Web');
   await page.getByLabel('Protocol').focus();
   await page.getByText('Use small letters, such as web.').waitFor();
@@ -46,11 +45,14 @@ it('shows the fields that apply, offers what the other fields allow, and reorder
   await page.getByRole('combobox', { name: 'Host' }).click();
   await page.getByRole('option', { name: 'printer' }).waitFor();
   assert.equal(await page.getByRole('option', { name: 'mail' }).count(), 0);
-  await page.getByRole('option', { name: 'printer' }).click();
+  await page.getByRole('option', { name: 'New host' }).click();
+  await page.getByRole('dialog').getByLabel('Name').fill('scanner');
+  await page.getByRole('button', { name: 'Add and choose' }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
   await page.getByLabel('Action').selectOption('reject-with');
   await page.getByLabel('Reject with').fill('reset');
   await page.getByRole('button', { name: 'Add to changes' }).click();
-  await page.getByRole('link', { name: 'Changes 1' }).waitFor();
+  await page.getByRole('link', { name: 'Changes 2' }).waitFor();
 
   await page.goto(`${portal.url}/portal/targets/wall?path=/rule`);
   await page.getByRole('button', { name: 'Move web up' }).click();
@@ -61,7 +63,8 @@ it('shows the fields that apply, offers what the other fields allow, and reorder
   await page.waitForURL(/history\/\d+$/);
 
   assert.deepEqual(await portal.request('GET', `${DATA}?path=/rule`), [
-    { name: 'web', protocol: 'tcp', port: 443, zone: 'inside', host: 'printer', 'reject-with': 'reset' },
+    { name: 'web', protocol: 'tcp', port: 443, zone: 'inside', host: 'scanner', 'reject-with': 'reset' },
     { name: 'ping', protocol: 'icmp' },
   ]);
+  assert.equal(await portal.request('GET', `${DATA}?path=/zone[name=inside]/host[name=scanner]/name`), 'scanner');
 });

@@ -116,7 +116,7 @@ describe('two people who change the same object', () => {
     await patch(CLASS, { 'display-name': 'Films', description: 'New' });
     await valueOf(bob, 'Display name', 'Films');
     await valueOf(ann, 'Description', 'New');
-    await ann.getByText('Display name was changed by somebody else while you were editing').waitFor();
+    await ann.getByText('Display name was changed by admin while you were editing').waitFor();
     await save(ann);
     await ann.getByText('Choose one of the two.').waitFor();
     await portal.picture(ann, 'two people in a form');

@@ -3,10 +3,13 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, before, describe, it } from 'node:test';
-import { home, Portal } from './server.mjs';
+import { look } from './accessibility.mjs';
+import { addModelAndTarget, commit, home, Portal } from './server.mjs';
 
 const folder = join(process.env.TRIMTAB_CORPORA ?? join(home, '../shared/corpora'), 'openconfig');
 const skip = existsSync(folder) ? false : `there are no public models at ${folder}`;
+/** A leaf that refers to an interface. */
+const REFERENCE = '/openconfig-interfaces:interfaces/interface[name=x]/subinterfaces/subinterface[index=0]/ipv4/unnumbered/interface-ref/config/interface';
 let portal;
 
 before(async () => (portal = await Portal.start()), { timeout: 180_000 });
@@ -19,6 +22,16 @@ async function load() {
   const source = files.map(file => ({ 'file-name': basename(file), text: readFileSync(join(folder, file), 'utf8'), implemented: hasNodes(file) }));
   await portal.request('PUT', '/api/v1/models/openconfig/1.0.0', { title: 'OpenConfig', source });
   await portal.request('POST', '/api/v1/targets', { name: 'openconfig', model: 'openconfig', version: '1.0.0' });
+}
+
+/** The files of these modules, and of all that they import or include. */
+function withImports(modules) {
+  const files = new Map(readdirSync(folder, { recursive: true }).map(file => [basename(file, '.yang'), join(folder, file)]));
+  const wanted = new Set(modules);
+  for (const name of wanted) {
+    for (const [, other] of readFileSync(files.get(name), 'utf8').matchAll(/^\s*(?:import|include)\s+"?([\w-]+)"?\s*[{;]/gm)) wanted.add(other);
+  }
+  return [...wanted].map(name => files.get(name));
 }
 
 const members = schema => Object.entries(schema.items?.properties ?? schema.properties ?? {});
@@ -62,8 +75,8 @@ describe('OpenConfig', { skip }, () => {
       if (!form) break;
       await page.goto(`${portal.url}/portal/targets/openconfig/${form.path === '/' ? 'edit' : `new?path=${form.path}`}`);
       await page.locator('tt-field-row, .folded').first().waitFor();
-      await page.locator('.folded').evaluateAll(sections => sections.forEach(section => section.click()));
-      await page.locator('.folded').first().waitFor({ state: 'detached' });
+      await page.locator('.folded, .more').evaluateAll(sections => sections.forEach(section => section.click()));
+      await page.locator('.folded, .more').first().waitFor({ state: 'detached' });
       const drawn = new Set(await page.locator('tt-field-row').filter({ has: page.locator('.control :is(input, select, textarea)') }).evaluateAll(rows => rows.map(row => row.querySelector('label').htmlFor)));
       for (const { key, type } of form.leaves) if (drawn.has(`field-${key}`) || drawn.has(`field-${key.replace('config/', '')}`)) missing.delete(type);
       left = others;
@@ -71,28 +84,31 @@ describe('OpenConfig', { skip }, () => {
     assert.deepEqual([...missing], [], 'types without a control');
   });
 
-  it('gets an interface whose name is typed once', async () => {
-    const page = await portal.signedIn('targets/openconfig');
-    await page.locator('main .card').first().waitFor();
-    const entries = await page.getByRole('navigation', { name: 'Main' }).getByRole('link').allInnerTexts();
+  it('is added with all that it imports, and gets an interface whose name is typed once', { timeout: 300_000 }, async () => {
+    const page = await addModelAndTarget(portal, 'switch', withImports(['interfaces', 'if-ip', 'vlan', 'system'].map(name => `openconfig-${name}`)));
+    const menu = page.getByRole('navigation', { name: 'Main' });
+    await page.locator('main tt-sub-list-card').first().waitFor();
+    await menu.getByRole('link', { name: 'System', exact: true }).click();
+    await page.getByRole('heading', { level: 1, name: 'System' }).waitFor();
+    await page.locator('main tt-sub-list-card').first().waitFor();
+    assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
+    const entries = await menu.getByRole('link').allInnerTexts();
     assert.equal(new Set(entries).size, entries.length, `${entries}`);
-    for (const path of ['', '?path=/system']) {
-      await page.goto(`${portal.url}/portal/targets/openconfig${path}`);
-      await page.locator('main tt-sub-list-card').first().waitFor();
-      assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
-    }
 
-    await page.goto(`${portal.url}/portal/targets/openconfig/new?path=/openconfig-interfaces:interfaces/interface`);
+    await menu.getByRole('link', { name: 'Interfaces (openconfig-interfaces)' }).click();
+    await page.getByRole('link', { name: 'Add interface' }).click();
     await page.locator('[id="field-name"]').fill('eth0');
-    await page.locator('input[id="field-config/type"]').fill('iana-if-type:ethernetCsmacd');
-    await page.keyboard.press('Escape');
-    await portal.picture(page, 'a new interface');
+    await page.locator('input[id="field-config/type"]').fill('ethernetCsm');
+    await page.getByRole('option', { name: 'ethernetCsmacd' }).click();
+    await look(portal, page, 'a new interface');
     assert.ok((await page.locator('tt-field-row').count()) < 20, 'most of the form is folded');
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await page.getByRole('link', { name: 'Changes 1' }).click();
-    await page.getByRole('button', { name: 'Commit' }).click();
-    await page.waitForURL(/history\/\d+$/);
+    await commit(page);
     const path = '/openconfig-interfaces:interfaces/interface[name=eth0]/config/name';
-    assert.equal(await portal.request('GET', `/api/v1/targets/openconfig/data?path=${path}`), 'eth0');
+    assert.equal(await portal.request('GET', `/api/v1/targets/switch/data?path=${path}`), 'eth0');
+
+    const { values, source } = await portal.request('GET', `/api/v1/targets/switch/pick-list?path=${REFERENCE}`);
+    assert.deepEqual([values, source.path], [[{ value: 'eth0' }], '/openconfig-interfaces:interfaces/interface[name=*]/name']);
   });
 });

@@ -149,3 +149,26 @@ export async function discard(page) {
   await page.getByRole('button', { name: 'Discard', exact: true }).click();
   await page.getByText('Nothing is changed').waitFor();
 }
+
+/** Commits the changes, on their page. */
+export async function commit(page) {
+  await page.getByRole('button', { name: 'Commit', exact: true }).click();
+  await page.waitForURL(/history\/\d+$/);
+}
+
+/** Adds a model of these files, and a target of it, as a person does. Ends on the page of the target. */
+export async function addModelAndTarget(portal, name, files) {
+  const page = await portal.signedIn('new-model');
+  await page.getByLabel('Choose files').setInputFiles(files);
+  await page.getByLabel('Name', { exact: true }).fill(name);
+  await page.getByRole('button', { name: 'Add model' }).click();
+  await page.waitForURL(/models$/, { timeout: 120_000 });
+  await page.getByRole('link', { name: 'Targets', exact: true }).click();
+  await page.getByRole('link', { name: 'Add target' }).click();
+  await page.getByLabel('Name').fill(name);
+  await page.getByLabel('Model').selectOption(`${name} 1.0.0`);
+  await page.getByRole('button', { name: 'Add to changes' }).click();
+  await commit(page);
+  await page.getByRole('link', { name: `Open ${name}` }).click();
+  return page;
+}

@@ -73,6 +73,7 @@ describe('the portal', { skip }, () => {
       await edit.waitFor();
       return time(async () => {
         await edit.click();
+        await page.getByRole('button', { name: /Show \d+ more fields/ }).click();
         await page.getByLabel(new RegExp(`Field ${FIELDS - 1}\\b`)).waitFor();
       });
     }));

@@ -23,7 +23,8 @@ export interface ListQuery {
 }
 
 export type Reference = AnswerOf<'/api/v1/targets/{target}/references', 'get'>['references'][number];
-export type Pick = AnswerOf<'/api/v1/targets/{target}/pick-list', 'get'>['values'][number];
+type Picks = AnswerOf<'/api/v1/targets/{target}/pick-list', 'get'>;
+export type Pick = Picks['values'][number];
 
 /** The configuration of any target, by path. With a change set, as it would be with these changes. */
 @Injectable({ providedIn: 'root' })
@@ -32,6 +33,16 @@ export class Configurations {
 
   async get<T>(target: string, path: Path, query: Query = {}, signal?: AbortSignal): Promise<T> {
     return this.http.get(data(target), question(path, query), signal) as Promise<T>;
+  }
+
+  /** The same, or nothing where it does not exist. */
+  async find(target: string, path: Path, query: Query): Promise<unknown> {
+    try {
+      return await this.get(target, path, query);
+    } catch (error) {
+      if (Problem.from(error).status !== 404) throw error;
+      return undefined;
+    }
   }
 
   /** A node with the lists in it; with its leaves only where these lists are too long for a person to edit. */
@@ -82,9 +93,9 @@ export class Configurations {
   }
 
   /** Values that a leaf may get. @param typed what its form holds, where the values depend on that */
-  async picks(target: string, path: Path, prefix: string, query: Query = {}, signal?: AbortSignal, typed: Operation[] = []): Promise<Pick[]> {
+  async picks(target: string, path: Path, prefix: string, query: Query = {}, signal?: AbortSignal, typed: Operation[] = []): Promise<Picks> {
     const [list, all] = [url('/api/v1/targets/{target}/pick-list', { target }), { path: formatPath(path), prefix, limit: 50, ...query }];
-    return (await (typed.length ? this.http.post(list, { operations: typed }, all) : this.http.get(list, all, signal))).values;
+    return typed.length ? this.http.post(list, { operations: typed }, all) : this.http.get(list, all, signal);
   }
 
   /** The members of a node whose `when` is false with what its form holds. */

@@ -1,4 +1,4 @@
-import { Component, computed, input } from '@angular/core';
+import { booleanAttribute, Component, computed, inject, input } from '@angular/core';
 import { FieldTree, FormField } from '@angular/forms/signals';
 import { Operation } from '../api/change-sets';
 import { Field } from '../model/fields';
@@ -12,6 +12,7 @@ import { controlKind } from './kinds';
 import { ManyControl } from './many-control';
 import { NodeDocument } from './node-document';
 import { PickControl } from './pick-control';
+import { FIELD_PREFIX } from './surroundings';
 import { OwnerMark } from '../ui/owner';
 
 /** Where only the size of the type limits a number, nobody wants to read it. */
@@ -26,6 +27,7 @@ const SIZES = /(4294967295|2147483647|18446744073709551615|9223372036854775807)$
   host: { '[class.wrong]': 'isWrong()', '[class.changed]': 'isChanged()' },
 })
 export class FieldRow {
+  private readonly prefix = inject(FIELD_PREFIX);
   readonly field = input.required<Field>();
   readonly document = input.required<NodeDocument>();
   /** Its part of the form: the first for a leaf, the second for a leaf-list. */
@@ -34,18 +36,26 @@ export class FieldRow {
   readonly target = input.required<string>();
   /** The leaf itself. */
   readonly path = input.required<Path>();
+  /** Whether the path is that of a list, one of whose entries is chosen; and whether a new one is made with its guide. */
+  readonly isList = input(false);
+  readonly isGuided = input(false);
+  /** Whether all of the description is shown at once. */
+  readonly isAllSaid = input(false, { transform: booleanAttribute });
   /** What the form holds. */
   readonly typed = input<() => Operation[]>(() => []);
   readonly before = input('');
   /** Rules of the model that the value breaks as things are. */
   readonly told = input<string[]>([]);
 
-  protected readonly id = computed(() => `field-${this.field().key}`);
+  protected readonly id = computed(() => `${this.prefix}-${this.field().key}`);
   protected readonly schema = computed(() => this.field().schema);
   protected readonly kind = computed(() => controlKind(this.schema()));
   protected readonly label = computed(() => titleOf(this.field().name, this.schema()));
-  /** Only a reference with a predicate depends on the other fields. */
-  protected readonly context = computed(() => (this.schema()['x-yang-leafref']?.includes('[') ? this.typed() : () => []));
+  /** A reference depends on the form if it has a predicate, or if the lists in the form were changed. */
+  protected readonly context = computed(() => () => {
+    const { draft, base } = this.document();
+    return this.schema()['x-yang-leafref']?.includes('[') || JSON.stringify(draft().others) !== JSON.stringify(base().others) ? this.typed()() : [];
+  });
   protected readonly unit = computed(() => this.schema()['x-yang-units']);
   /** Nobody counts zeros: 200000000 bits per second is "200 Mbit/s" too. */
   protected readonly inShort = computed(() => {
@@ -54,7 +64,7 @@ export class FieldRow {
     return /^\d{4,}$/.test(text) && !short.startsWith(text) ? short : '';
   });
   protected readonly isNumber = computed(() => this.schema().type === 'integer');
-  protected readonly about = computed(() => brief(this.schema().description));
+  protected readonly about = computed(() => (this.isAllSaid() ? (this.schema().description ?? '') : brief(this.schema().description)));
   protected readonly more = computed(() => (this.schema().description ?? '').slice(this.about().length).trim());
   protected readonly range = computed(() => {
     const text = this.schema().type === 'integer' || this.schema()['x-yang-range'] ? rangeText(this.schema()) : '';
@@ -82,5 +92,5 @@ export class FieldRow {
   protected readonly isWrong = computed(() => this.state().touched() && this.state().invalid());
   protected readonly faults = computed(() => (this.isWrong() ? this.state().errors().map(error => error.message) : []));
   protected readonly isChanged = computed(() => String(this.state().value()) !== this.before());
-  protected readonly was = computed(() => (this.isChanged() && !this.list() && this.before() ? `Was ${this.before()}.` : ''));
+  protected readonly was = computed(() => (this.isChanged() && !this.list() && this.before() ? `Was ${shown(this.before(), this.schema())}.` : ''));
 }

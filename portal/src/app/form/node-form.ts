@@ -1,5 +1,5 @@
-import { Component, computed, inject, Injector, input, model, output, resource, signal, untracked, viewChild } from '@angular/core';
-import { FieldTree, form, FormField, FormRoot, validate, ValidationError } from '@angular/forms/signals';
+import { afterNextRender, Component, computed, effect, ElementRef, forwardRef, inject, Injector, input, model, output, resource, signal, untracked, viewChild } from '@angular/core';
+import { FieldTree, FormField, FormRoot, ValidationError } from '@angular/forms/signals';
 import { Operation } from '../api/change-sets';
 import { Configurations } from '../api/configurations';
 import { Violation } from '../api/problem';
@@ -8,18 +8,20 @@ import { Field, Part } from '../model/fields';
 import { brief, label, titleOf } from '../model/names';
 import { child, contains, descend, formatPath, parsePath, Path } from '../model/path';
 import { check, example } from '../model/values';
+import { Icon } from '../ui/icon';
 import { latest } from '../ui/latest';
 import { inWords, ViolationNote } from '../ui/violation-note';
 import { ContestedNote } from './contested-note';
 import { Choice, choices, Draft, fault, isHidden, isMany, objectOf } from './draft';
 import { FieldRow } from './field-row';
+import { isLarge, isSet, Section, sectionsOf } from './folding';
+import { formOf } from './form-of';
 import { JsonEditor } from './json-editor';
 import { Mistake, mistakes, wayOf } from './mistakes';
 import { NodeDocument } from './node-document';
 import { operations } from './operations';
-
-/** A form with more fields folds the sections in which nothing is needed or set. */
-const UNFOLDED_MAX = 25;
+import { EntryKeeper, FIELD_PREFIX } from './surroundings';
+import { TemplatePicker } from './template-picker';
 
 /** Answers with the faults that the server found. */
 export type Save = () => Promise<Violation[]>;
@@ -27,11 +29,14 @@ export type Save = () => Promise<Violation[]>;
 /** The form of any node, drawn from its model, and beside it the same as JSON. */
 @Component({
   selector: 'tt-node-form',
-  imports: [ContestedNote, FieldRow, FormField, FormRoot, JsonEditor, ViolationNote],
+  imports: [ContestedNote, FieldRow, FormField, FormRoot, Icon, JsonEditor, TemplatePicker, ViolationNote],
+  providers: [{ provide: EntryKeeper, useExisting: forwardRef(() => NodeForm) }],
   templateUrl: './node-form.html',
   styleUrl: './node-form.scss',
 })
-export class NodeForm {
+export class NodeForm implements EntryKeeper {
+  private readonly host = inject<ElementRef<HTMLElement>>(ElementRef).nativeElement;
+  protected readonly prefix = inject(FIELD_PREFIX);
   private readonly injector = inject(Injector);
   private readonly configurations = inject(Configurations);
   private readonly basket = inject(Basket);
@@ -44,6 +49,10 @@ export class NodeForm {
   readonly save = input.required<Save>();
   /** Which rules the server says the document breaks as it is. It may stay so until it is committed. */
   readonly violations = input<Violation[]>([]);
+  /** The key of the field that somebody has come for. */
+  readonly wanted = input<string>();
+  /** The list, without keys, whose entries a new entry can begin from. */
+  readonly templates = input<string>();
   readonly cancelled = output();
   /** Whether the JSON is shown, too. */
   readonly asJson = model(false);
@@ -55,40 +64,32 @@ export class NodeForm {
   /** Another form for another node. */
   protected readonly form = computed(() => {
     const document = this.document();
-    return untracked(() => this.formOf(document));
+    return untracked(() => formOf(document, this.isNew, this.injector, { action: () => this.submit(), onInvalid: () => this.showMistake() }));
   });
   protected readonly draft = computed(() => this.document().draft());
   protected readonly mistakes = computed(() => mistakes(this.document(), this.isNew()));
   protected readonly told = computed(() => this.within(this.violations()));
-  protected readonly elsewhere = computed(() => this.violations().filter(({ path }) => !contains(this.place(), parsePath(path))));
+  /** Those that are about no single field of the form. */
+  protected readonly elsewhere = computed(() => this.violations().filter(violation => !this.within([violation]).some(({ key }) => this.treeOf(key))));
   /** Those that the server has refused to take. */
   private readonly refused = signal<{ draft: Draft; mistakes: Mistake[] } | undefined>(undefined);
   protected readonly marks = computed(() => [...this.mistakes(), ...this.told(), ...(this.refused()?.draft === this.draft() ? this.refused()!.mistakes : [])]);
   /** What two people have changed, and the form has no field for. */
   protected readonly contested = computed(() => this.document().contested().filter(({ key }) => !this.fields().some(field => field.key === key)));
   private readonly fields = computed(() => this.layout().parts.flatMap(part => part.fields));
-  protected readonly parts = computed(() =>
-    this.layout().parts.map(part => ({
-      ...part,
-      isHidden: this.isHidden(part.key),
-      isThere: !part.schema['x-yang-presence'] || !!this.draft().text[part.key],
-      about: brief(part.schema.description),
-      items: this.items(part),
-      isFolded: this.folded().has(part.key) && !part.fields.some(field => this.draft().text[field.key]) && !this.marks().some(({ key }) => parentOf(key) === part.key),
-    })),
-  );
+  protected readonly isLarge = computed(() => isLarge(this.layout()));
+  private readonly sections = computed(() => sectionsOf(this.layout(), untracked(this.before)));
+  /** What somebody has folded or unfolded: sections by their key, and the rest of a long one by that with a `+`. */
+  private readonly opened = signal<Record<string, boolean>>({});
+  /** Only the fields with this text in their names are shown. */
+  protected readonly sought = signal('');
+  protected readonly parts = computed(() => this.sections().map(section => this.drawn(section)).filter(part => !part.isHidden));
   /** Where the node is, or will be. Who asks for the values of a leaf names the entry, which need not exist. */
-  private readonly place = computed<Path>(() => {
+  protected readonly place = computed<Path>(() => {
     if (!this.isNew()) return this.path();
     const keys = this.fields().filter(field => field.isKey);
     const values = keys.map(({ name, schema }) => [name, check(this.draft().text[name], schema) ? example(schema) : this.draft().text[name]]);
     return child(this.path().slice(0, -1), this.path().at(-1)!.name, Object.fromEntries(values));
-  });
-  private readonly folded = computed(() => {
-    const { text, lists } = this.before();
-    const matters = (field: Field) => field.required || field.repeats || text[field.key] || lists[field.key]?.length;
-    const quiet = this.layout().parts.filter(part => part.key && !text[part.key] && !part.fields.some(matters));
-    return new Set(this.fields().length > UNFOLDED_MAX ? quiet.map(part => part.key) : []);
   });
   /** Those that are shown only where their `when` is true. One in a choice is shown with its case. */
   private readonly conditional = computed(() => {
@@ -116,6 +117,14 @@ export class NodeForm {
   };
   protected readonly isMany = isMany;
   protected readonly label = label;
+  protected readonly descend = descend;
+
+  constructor() {
+    effect(() => {
+      const key = this.document() && this.wanted();
+      if (key) untracked(() => this.goTo(key));
+    });
+  }
 
   private isHidden(key: string): boolean {
     return isHidden(key, this.layout(), this.draft()) || (this.inapplicable() ?? []).some(node => isWithin(key, node) && this.conditional().has(node) && this.isEmpty(node));
@@ -127,37 +136,41 @@ export class NodeForm {
     return !text[node] && !this.fields().some(({ key }) => isWithin(key, node) && (text[key] || lists[key]?.length));
   }
 
-  /** The fields in the order of the model; a choice stands before the first of its fields, or last if it has containers only. */
-  private items(part: Part): { field?: Field; choice?: Choice }[] {
+  private drawn({ part, fields, rest, isQuiet }: Section) {
+    const [draft, sought] = [this.draft(), this.sought().trim().toLowerCase()];
+    const isSought = (text: string) => text.toLowerCase().includes(sought);
+    const isMarked = (field: Field) => this.marks().some(({ key }) => key === field.key) || this.document().contested().some(({ key }) => key === field.key);
+    const asked = fields.filter(field => !field.repeats && !this.isHidden(field.key) && (this.isNew() || !field.isKey));
+    const all = asked.filter(field => isSought(`${this.name(part)} ${titleOf(field.name, field.schema)} ${field.key}`));
+    const folded = sought || this.opened()[`${part.key}+`] ? [] : all.filter(field => rest.has(field.key) && !isSet(field, draft) && !isMarked(field));
+    const set = asked.filter(field => isSet(field, draft)).length;
+    return {
+      ...part,
+      isHidden: this.isHidden(part.key) || (!!sought && !all.length && !isSought(this.name(part))),
+      isThere: !part.schema['x-yang-presence'] || !!draft.text[part.key],
+      about: brief(part.schema.description),
+      items: this.items(part, fields, new Set(all.filter(field => !folded.includes(field)))),
+      more: folded.length,
+      summary: `${fields.length} ${fields.length === 1 ? 'field' : 'fields'}, ${set || 'none'} set`,
+      isFolded: !sought && !asked.some(isMarked) && !(this.opened()[part.key] ?? (!isQuiet || set > 0)),
+    };
+  }
+
+  /** A choice stands before the first of its fields, or last if it has containers only. */
+  private items(part: Part, fields: Field[], shown: Set<Field>): { field?: Field; choice?: Choice }[] {
     const waiting = this.choices().filter(choice => parentOf(choice.key) === part.key);
-    const items = part.fields.flatMap(field => {
+    const items = fields.flatMap(field => {
       const at = waiting.findIndex(choice => choice.members.some(member => member.key === field.key));
       const choice = at < 0 ? [] : waiting.splice(at, 1).map(found => ({ choice: found }));
-      const isShown = !field.repeats && !this.isHidden(field.key) && (this.isNew() || !field.isKey);
-      return [...choice, ...(isShown ? [{ field }] : [])];
+      return [...choice, ...(shown.has(field) ? [{ field }] : [])];
     });
     return [...items, ...waiting.map(choice => ({ choice }))];
   }
 
-  private formOf(document: NodeDocument): FieldTree<Draft> {
-    const messages = computed(() => new Map(mistakes(document, this.isNew()).map(({ key, message }) => [key, message])));
-    const contested = computed(() => new Set(document.contested().map(({ key }) => key)));
-    return form(
-      document.draft,
-      path => {
-        for (const field of document.layout.parts.flatMap(part => part.fields)) {
-          const validator = () => {
-            const message = messages().get(field.key) ?? (contested().has(field.key) ? 'Choose one of the two.' : undefined);
-            return message ? { kind: 'model', message } : undefined;
-          };
-          if (isMany(field)) validate(path.lists[field.key], validator);
-          else validate(path.text[field.key], validator);
-        }
-        // What has no field makes the whole form wait.
-        validate(path, () => (messages().size || contested().size ? { kind: 'model' } : undefined));
-      },
-      { injector: this.injector, submission: { action: async () => this.submit(), onInvalid: () => this.showMistake() } },
-    );
+  keep(target: string, list: Path, entry: Record<string, unknown>): boolean {
+    const own = target === this.target() && this.layout().lists.find(({ key }) => formatPath(descend(this.place(), key)) === formatPath(list));
+    if (own) this.document().draft.update(draft => ({ ...draft, others: { ...draft.others, [own.key]: [...((draft.others[own.key] as unknown[] | undefined) ?? []), entry] } }));
+    return !!own;
   }
 
   private async submit(): Promise<ValidationError.WithOptionalFieldTree[]> {
@@ -192,19 +205,33 @@ export class NodeForm {
   /** Goes to the first mistake, which may be far up: to its field, or into the JSON if it has none. */
   private showMistake(): void {
     const keys = [...this.mistakes(), ...this.document().contested()].map(({ key }) => key);
-    const tree = keys.map(key => this.treeOf(key)).find(Boolean);
-    if (tree && this.document().isJson()) {
-      tree().focusBoundControl();
+    const key = keys.find(one => this.treeOf(one));
+    if (key && this.document().isJson()) {
+      if (this.sought()) this.goTo(key);
+      else this.treeOf(key)!().focusBoundControl();
     } else if (this.mistakes().length) {
       this.asJson.set(true);
       this.editor()?.showMistake();
     }
   }
 
-  protected readonly opened = signal<string[]>([]);
+  protected unfold(key: string, isOpen = true): void {
+    this.opened.update(opened => ({ ...opened, [key]: isOpen }));
+  }
 
-  protected open(part: Part): void {
-    this.opened.update(keys => [...keys, part.key]);
+  /** Shows a field, a choice or a section, and puts the cursor there. For a field that is not in the form now, the section around it has to do. */
+  protected goTo(key: string): void {
+    this.sought.set('');
+    for (const part of this.layout().parts.filter(one => !one.key || isWithin(key, one.key))) {
+      this.unfold(part.key);
+      this.unfold(`${part.key}+`);
+    }
+    const focus = () => {
+      const around = [...this.host.querySelectorAll<HTMLElement>('[data-key]')].findLast(element => isWithin(key, element.dataset['key']!));
+      around?.scrollIntoView({ block: 'center' });
+      around?.querySelector<HTMLElement>('input, select, textarea')?.focus({ preventScroll: true });
+    };
+    afterNextRender(focus, { injector: this.injector });
   }
 
   protected name(part: Part): string {

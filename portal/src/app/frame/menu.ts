@@ -1,9 +1,8 @@
-import { Component, computed, inject, linkedSignal, resource } from '@angular/core';
+import { Component, computed, effect, inject, linkedSignal, resource } from '@angular/core';
 import { RouterLink, RouterLinkActive } from '@angular/router';
 import { Configurations } from '../api/configurations';
 import { Events, isAbout } from '../api/events';
 import { Schemas } from '../api/schemas';
-import { Session } from '../api/session';
 import { SYSTEM, Targets } from '../api/targets';
 import { MainList, mainLists } from '../model/main-lists';
 import { entryTitle } from '../model/names';
@@ -14,6 +13,7 @@ import { viewsOf } from '../model/views';
 import { Icon } from '../ui/icon';
 import { pageOf } from '../ui/place-link';
 import { renewal } from '../ui/renewal';
+import { Pages } from './pages';
 import { At, Place } from './place';
 
 interface Section {
@@ -34,46 +34,13 @@ export class Menu {
   private readonly targets = inject(Targets);
   private readonly schemas = inject(Schemas);
   private readonly configurations = inject(Configurations);
-  private readonly session = inject(Session);
+  private readonly pages = inject(Pages);
 
-  /** Pages that are about no target; a new one is entered here. */
   protected readonly groups = computed(() =>
-    [
-      {
-        name: 'Operate',
-        isOffered: true,
-        pages: [
-          { name: 'Start', link: '/' },
-          { name: 'Targets', link: '/targets' },
-          { name: 'Workflows', link: '/workflows' },
-          { name: 'Approvals', link: '/approvals' },
-          { name: 'Loops', link: '/loops' },
-          { name: 'History', link: '/history' },
-        ],
-      },
-      {
-        name: 'Who may do what',
-        isOffered: this.session.mayAudit(),
-        pages: [
-          { name: 'People', link: '/people' },
-          { name: 'Roles', link: '/roles' },
-          { name: 'Audit', link: '/audit' },
-        ],
-      },
-      {
-        name: 'This server',
-        isOffered: this.session.isAdministrator(),
-        pages: [
-          { name: 'Models', link: '/models' },
-          { name: 'Git', link: '/git' },
-          { name: 'Plugin hosts', link: '/plugins' },
-          { name: 'Nodes', link: '/nodes' },
-          { name: 'Backup and settings', link: '/server' },
-        ],
-      },
-    ]
-      .filter(group => group.isOffered)
-      .map(({ name, pages }) => ({ name, pages: pages.map(page => ({ ...page, isExact: ['/', '/targets'].includes(page.link) })) })),
+    this.pages.groups().map(({ name, pages }) => ({
+      name,
+      pages: pages.filter(page => !page.isUnlisted).map(page => ({ ...page, isExact: ['/', '/targets'].includes(page.link) })),
+    })),
   );
 
   protected readonly target = computed(() => this.place.at()?.target);
@@ -126,6 +93,13 @@ export class Menu {
 
   constructor() {
     inject(Events).on(event => isAbout(this.target() ?? '')(event), renewal(this.counts));
+    effect(() => {
+      const pages = this.sections().flatMap(({ name: about, page: { query }, views, lists }) => [
+        ...views.map(({ name, link }) => ({ name, about, link: link.join('/'), query })),
+        ...lists.map(({ name, page }) => ({ name, about, link: page.link.join('/'), query: page.query })),
+      ]);
+      this.pages.ofTarget.set(pages);
+    });
   }
 
   private async first(target: string, list: Path, root: Schema, signal: AbortSignal): Promise<Path | undefined> {

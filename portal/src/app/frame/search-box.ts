@@ -1,34 +1,54 @@
 import { Component, computed, ElementRef, inject, resource, signal, viewChild } from '@angular/core';
 import { MatAutocompleteModule, MatAutocompleteSelectedEvent } from '@angular/material/autocomplete';
-import { Router } from '@angular/router';
+import { Params, Router } from '@angular/router';
 import { Search } from '../api/search';
+import { Transactions } from '../api/transactions';
 import { Basket } from '../basket/basket';
-import { Found, grouped } from '../model/hits';
+import { grouped } from '../model/hits';
 import { pageOf } from '../ui/place-link';
 import { Icon } from '../ui/icon';
+import { Pages } from './pages';
 
 const PROPOSED_MAX = 12;
+/** Of pages, and of transactions. */
+const OTHERS_MAX = 4;
 
-/** Everything is reachable from here: names, identifiers and values of all targets. */
+/** Everything is reachable from here: pages, the names and values of all targets, and the comments of transactions. */
 @Component({
   selector: 'tt-search-box',
   imports: [Icon, MatAutocompleteModule],
   template: `
     <tt-icon name="search" />
-    <input #box type="search" aria-label="Search" placeholder="Search names and values" [matAutocomplete]="hits" (input)="text.set(box.value)" (keydown.escape)="box.blur()" />
+    <input #box type="search" aria-label="Search" placeholder="Search pages, names and comments" [matAutocomplete]="hits" (input)="text.set(box.value)" (keydown.escape)="box.blur()" />
     <kbd aria-hidden="true">/</kbd>
     <mat-autocomplete #hits="matAutocomplete" autoActiveFirstOption class="hits" [displayWith]="nothing" (optionSelected)="open($event)">
+      @if (pages().length) {
+        <mat-optgroup label="Pages">
+          @for (page of pages(); track $index) {
+            <mat-option [value]="{ link: [page.link], query: page.query }">{{ page.name }} <span class="soft small">{{ page.about }}</span></mat-option>
+          }
+        </mat-optgroup>
+      }
       @if (text().trim() && found.hasValue()) {
         @for (group of groups(); track group.target) {
           <mat-optgroup [label]="group.name">
             @for (hit of group.found; track $index) {
-              <mat-option [value]="hit">{{ hit.text }} <span class="soft small">{{ hit.about }}</span></mat-option>
+              <mat-option [value]="pageOf(hit.target, hit.path)">{{ hit.text }} <span class="soft small">{{ hit.about }}</span></mat-option>
             }
           </mat-optgroup>
-        } @empty {
-          <mat-option disabled>Nothing has this in its name or values</mat-option>
         }
-        @if (found.value().more) { <mat-option [value]="text().trim()">Show all results</mat-option> }
+        @if (changes().length) {
+          <mat-optgroup label="History">
+            @for (change of changes(); track change.transaction) {
+              <mat-option [value]="{ link: ['/history', change.transaction] }">{{ change.comment }} <span class="soft small">Change {{ change.transaction }} by {{ change.principal }}</span></mat-option>
+            }
+          </mat-optgroup>
+        }
+        @if (found.value().more || (commented.hasValue() && commented.value().next)) {
+          <mat-option [value]="{ link: ['/search'], query: { q: text().trim() } }">Show all results</mat-option>
+        } @else if (!groups().length && !pages().length && !changes().length && !commented.isLoading()) {
+          <mat-option disabled>No page, name, value or comment has this in it</mat-option>
+        }
       }
     </mat-autocomplete>
   `,
@@ -37,19 +57,30 @@ const PROPOSED_MAX = 12;
 })
 export class SearchBox {
   private readonly api = inject(Search);
+  private readonly transactions = inject(Transactions);
+  private readonly offered = inject(Pages);
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);
   private readonly box = viewChild.required<ElementRef<HTMLInputElement>>('box');
   protected readonly text = signal('');
+  protected readonly pages = computed(() => this.offered.find(this.text()).slice(0, OTHERS_MAX));
   protected readonly found = resource({
     params: () => this.text().trim() || undefined,
     loader: async ({ params: text, abortSignal }) => {
-      await new Promise(done => setTimeout(done, 150)); // until somebody has stopped typing
-      abortSignal.throwIfAborted();
+      await pause(abortSignal);
       return this.api.find(text, { limit: PROPOSED_MAX, ...this.basket.view() }, abortSignal);
     },
   });
   protected readonly groups = computed(() => (this.found.hasValue() ? grouped(this.found.value().results) : []));
+  protected readonly commented = resource({
+    params: () => this.text().trim() || undefined,
+    loader: async ({ params: comment, abortSignal }) => {
+      await pause(abortSignal);
+      return this.transactions.list({ comment, limit: OTHERS_MAX }, abortSignal);
+    },
+  });
+  protected readonly changes = computed(() => (this.commented.hasValue() ? this.commented.value().transactions : []));
+  protected readonly pageOf = pageOf;
 
   protected key(event: KeyboardEvent): void {
     const target = event.target as HTMLElement;
@@ -65,10 +96,15 @@ export class SearchBox {
   }
 
   protected async open({ option }: MatAutocompleteSelectedEvent): Promise<void> {
-    const chosen = option.value as Found | string;
-    const { link, query } = typeof chosen === 'string' ? { link: ['/search'], query: { q: chosen } } : pageOf(chosen.target, chosen.path);
+    const { link, query } = option.value as { link: unknown[]; query?: Params };
     this.text.set('');
     await this.router.navigate(link, { queryParams: query });
     this.box().nativeElement.blur();
   }
+}
+
+/** Until somebody has stopped typing. */
+async function pause(signal: AbortSignal): Promise<void> {
+  await new Promise(done => setTimeout(done, 150));
+  signal.throwIfAborted();
 }

@@ -28,6 +28,13 @@ export function columns(list: Schema): Columns {
   };
 }
 
+/** What somebody can choose as columns. */
+export function possibleColumns(list: Schema): Field[] {
+  const { keys, title } = columns(list);
+  const fields = layout(list, keys).parts.flatMap(part => part.fields);
+  return fields.filter(({ key, isKey, repeats, schema }) => !isKey && !repeats && key !== title && schema['x-yang-kind'] !== 'anydata' && schema['x-yang-type'] !== 'binary');
+}
+
 function isShort({ name, schema }: Field): boolean {
   const isWhole = schema['x-yang-kind'] === 'leaf';
   return isWhole && name !== 'description' && schema['x-yang-type'] !== 'binary' && (schema.maxLength ?? 0) <= 255;

@@ -57,12 +57,13 @@ const IN_WORDS: Record<Way, string> = {
 
 /** More of them only look at what entries are called by: the server has a bound for the length of a filter. */
 const WORDS_EVERYWHERE_MAX = 4;
+const COLUMNS_SEARCHED_MAX = 10;
 
 /**
  * Reads a text such as `camera uplink over 100M`. A name of a column begins a condition if something follows that fits its type; every other
  * word must be in one of the columns that people see.
  */
-export function understand(text: string, list: Schema): Understood {
+export function understand(text: string, list: Schema, seen: Field[] = columns(list).fields): Understood {
   const reader = new Reader(text);
   const fields = filterable(list);
   const conditions: { filter: string; text: string }[] = [];
@@ -73,7 +74,7 @@ export function understand(text: string, list: Schema): Understood {
     if (condition) conditions.push(condition);
     else words.push(reader.word());
   }
-  const shownKeys = new Set(columns(list).fields.map(field => field.key));
+  const shownKeys = new Set(seen.slice(0, COLUMNS_SEARCHED_MAX).map(field => field.key));
   const searched = fields.filter(field => isCalledBy(field) || (words.length <= WORDS_EVERYWHERE_MAX && shownKeys.has(field.key)));
   const filters = [...words.map(word => anywhere(word, searched)), ...conditions.map(condition => condition.filter)].filter(Boolean);
   return {

@@ -1,4 +1,4 @@
-import { label, withoutModule } from './names';
+import { titleOf, withoutModule } from './names';
 import { members, Schema } from './schema';
 import { shown } from './values';
 
@@ -30,7 +30,10 @@ function linesOfEntry(entry: Record<string, unknown>, schema: Schema | undefined
 
 function linesOfMembers(entries: [string, unknown][], schema: Schema = {}, name: string): Line[] {
   const known = new Map(members(schema));
-  return entries.flatMap(([key, item]) => linesOf(item, known.get(key) ?? known.get(withoutModule(key)), [name, label(key)].filter(Boolean).join(', ')));
+  return entries.flatMap(([key, item]) => {
+    const member = known.get(key) ?? known.get(withoutModule(key));
+    return linesOf(item, member, [name, titleOf(key, member)].filter(Boolean).join(', '));
+  });
 }
 
 function isObject(value: unknown): value is object {

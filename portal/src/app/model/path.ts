@@ -63,3 +63,22 @@ export function isEntry(path: Path): boolean {
 export function contains(path: Path, other: Path): boolean {
   return other.length >= path.length && formatPath(other.slice(0, path.length)) === formatPath(path);
 }
+
+/** The key such as `mbr/uplink` that leads from a place to one below it. */
+export function keyBelow(place: Path, below: Path): string {
+  return below.slice(place.length).map(step => step.name).join('/');
+}
+
+/** A path without keys, with those of a place as far as both go the same way. */
+export function near(path: string, place: Path): Path {
+  const steps = parsePath(path);
+  const parting = steps.findIndex(({ name }, index) => index === steps.length - 1 || name !== place[index]?.name);
+  return [...place.slice(0, parting), ...steps.slice(parting)];
+}
+
+/** Of a pattern with `*` for keys: the one list whose entries it stands for, and the key from an entry to the pattern's end. */
+export function sourceList(pattern: Path): { list: Path; key: string } | undefined {
+  const entry = objectAround(pattern);
+  const open = entry.findIndex(step => Object.values(step.keys).includes('*'));
+  return open >= 0 && open === entry.length - 1 ? { list: child(entry.slice(0, -1), entry[open].name), key: keyBelow(entry, pattern) } : undefined;
+}

@@ -1,8 +1,11 @@
+import type { Guide } from './guide';
+
 /** A condition of the model: what it is called there, else the expression itself. */
 export interface Condition {
   expression: string;
   message?: string;
   description?: string;
+  'error-app-tag'?: string;
 }
 
 export type Kind = 'container' | 'list' | 'leaf' | 'leaf-list' | 'choice' | 'anydata';
@@ -20,6 +23,12 @@ export interface Hint {
   /** Lists in an entry that are drawn beside it. */
   left?: string;
   right?: string;
+  /** The list whose entries a new one can begin from. */
+  template?: string;
+  guide?: Guide;
+  /** Of the root: the lists whose guides lead through an empty target, and the adapter that it gets. */
+  setup?: string[];
+  adapter?: string;
 }
 
 /** One node of a model as JSON Schema, in the form of `GET /api/v1/models/{model}/{version}/schema`. */

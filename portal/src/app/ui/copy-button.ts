@@ -3,10 +3,11 @@ import { Component, input, linkedSignal } from '@angular/core';
 /** Copies a text, and says so. */
 @Component({
   selector: 'tt-copy-button',
-  template: `<button type="button" class="button" (click)="copy()">{{ isCopied() ? 'Copied' : 'Copy' }}</button>`,
+  template: `<button type="button" class="button" (click)="copy()">{{ isCopied() ? 'Copied' : label() }}</button>`,
 })
 export class CopyButton {
   readonly text = input.required<string>();
+  readonly label = input('Copy');
   protected readonly isCopied = linkedSignal({ source: this.text, computation: () => false });
 
   protected async copy(): Promise<void> {

@@ -1,9 +1,10 @@
-import { Component, computed, inject, input, output, resource } from '@angular/core';
+import { Component, computed, inject, input, linkedSignal, output, resource, signal } from '@angular/core';
 import { Edit } from '../api/change-sets';
 import { Schemas } from '../api/schemas';
 import { Targets } from '../api/targets';
 import { named } from '../model/objects';
 import { objectAround, parsePath, schemaPath } from '../model/path';
+import { EDIT_KINDS, groupsOf, kindOf, Row, RowGroup, textOf } from '../model/review';
 import { Schema } from '../model/schema';
 import { Icon } from './icon';
 import { PlaceLink } from './place-link';
@@ -11,13 +12,17 @@ import { Side } from './side';
 
 /** More are shown without units: each kind of object is a request. */
 const SCHEMAS_MAX = 50;
+/** A longer difference has a filter, and its rows are in groups. */
+const PLAIN_MAX = 10;
+/** A longer group begins folded. */
+const UNFOLDED_MAX = 25;
 
 /** What changes, value by value: where, before, after. */
 @Component({
   selector: 'tt-edits-table',
   imports: [Icon, PlaceLink, Side],
   templateUrl: './edits-table.html',
-  styles: ':host { display: block; } td:last-child { width: 1%; }',
+  styleUrl: './edits-table.scss',
 })
 export class EditsTable {
   private readonly targets = inject(Targets);
@@ -31,10 +36,34 @@ export class EditsTable {
 
   protected readonly known = resource({ params: () => this.edits(), loader: ({ params }) => this.read(params) });
   /** The same in words. */
-  readonly rows = computed(() => {
+  readonly rows = computed<Row[]>(() => {
     const known = this.known.hasValue() ? this.known.value() : undefined;
-    return this.edits().map(edit => ({ edit, ...named(edit.target, parsePath(edit.path), known?.get(kind(edit))) }));
+    return this.edits().map(edit => ({ edit, objectSchema: known?.get(kind(edit)), ...named(edit.target, parsePath(edit.path), known?.get(kind(edit))) }));
   });
+
+  protected readonly isLong = computed(() => this.edits().length > PLAIN_MAX);
+  protected readonly text = signal('');
+  protected readonly kind = signal('');
+  protected readonly kinds = EDIT_KINDS;
+  private readonly texts = computed(() => this.rows().map(textOf));
+  protected readonly isFiltered = computed(() => this.isLong() && !!(this.text().trim() || this.kind()));
+  protected readonly matching = computed(() => {
+    if (!this.isFiltered()) return this.rows();
+    const words = this.text().toLowerCase().split(/\s+/);
+    return this.rows().filter((row, index) => (!this.kind() || kindOf(row.edit) === this.kind()) && words.every(word => this.texts()[index].includes(word)));
+  });
+  protected readonly groups = computed<RowGroup[]>(() => (this.isLong() ? groupsOf(this.matching()) : [{ name: '', summary: '', rows: this.rows() }]));
+  /** What somebody has chosen, by the name of the group. A new filter forgets it, so that its matches are seen. */
+  private readonly opened = linkedSignal<string, ReadonlyMap<string, boolean>>({ source: () => this.text() + this.kind(), computation: () => new Map() });
+  protected readonly isAnyOpen = computed(() => this.groups().some(group => this.isOpen(group)));
+
+  protected isOpen({ name, rows }: RowGroup): boolean {
+    return this.opened().get(name) ?? rows.length <= UNFOLDED_MAX;
+  }
+
+  protected unfold(groups: RowGroup[], isOpen: boolean): void {
+    this.opened.update(opened => new Map([...opened, ...groups.map(({ name }) => [name, isOpen] as const)]));
+  }
 
   /** Of a secret neither value is shown, so both look the same. */
   protected isSecret({ before, after }: Edit): boolean {
@@ -43,17 +72,24 @@ export class EditsTable {
 
   /** What the models say of the changed objects; values are shown without it too. */
   private async read(edits: Edit[]): Promise<Map<string, Schema | undefined>> {
-    const kinds = new Map(edits.map(edit => [kind(edit), edit]));
+    const kinds = Map.groupBy(edits, kind);
     const models = new Map([...new Set(edits.map(edit => edit.target))].map(target => [target, this.targets.get(target)]));
-    const entries = [...kinds].slice(0, SCHEMAS_MAX).map(async ([key, { target, path }]) => {
+    const entries = [...kinds].slice(0, SCHEMAS_MAX).map(async ([key, same]) => {
+      const [{ target, path }] = same;
       const schema = await models
         .get(target)!
-        .then(model => this.schemas.get(model, objectKind(path)))
+        .then(model => this.schemas.withLists(model, objectKind(path), same.flatMap(sidesInObject)))
         .catch(() => undefined);
       return [key, schema] as const;
     });
     return new Map(await Promise.all(entries));
   }
+}
+
+/** Both values of an edit, each at its place in an otherwise empty object. */
+function sidesInObject({ path, before, after }: Edit): unknown[] {
+  const place = parsePath(path);
+  return [before, after].map(side => place.slice(objectAround(place).length).reduceRight((value, { name }) => ({ [name]: value }), side));
 }
 
 function objectKind(path: string): string {

@@ -1,4 +1,4 @@
-import { booleanAttribute, Component, computed, input } from '@angular/core';
+import { booleanAttribute, Component, computed, input, signal } from '@angular/core';
 import { linesOf } from '../model/lines';
 import { Schema } from '../model/schema';
 
@@ -12,7 +12,7 @@ import { Schema } from '../model/schema';
         @if (isNew()) { <ins>{{ line.text }}</ins> } @else { <del>{{ line.text }}</del> }
       </div>
     }
-    @if (hidden()) { <span class="soft">and {{ hidden() }} more</span> }
+    @if (hidden()) { <button type="button" class="link" (click)="limit.set(limit() + step)">and {{ hidden() }} more</button> }
   `,
   styles: 'div { margin-bottom: 2px; } div span { margin-right: 6px; }',
 })
@@ -21,8 +21,9 @@ export class Side {
   readonly schema = input<Schema>();
   readonly isNew = input(false, { transform: booleanAttribute });
   private readonly all = computed(() => linesOf(this.value(), this.schema()));
-  protected readonly lines = computed(() => this.all().slice(0, LINES_MAX));
+  protected readonly limit = signal(30);
+  /** How many more a click shows. */
+  protected readonly step = 500;
+  protected readonly lines = computed(() => this.all().slice(0, this.limit()));
   protected readonly hidden = computed(() => this.all().length - this.lines().length);
 }
-
-const LINES_MAX = 30;

@@ -1,19 +1,20 @@
 import { Location } from '@angular/common';
-import { Component, computed, inject, input, resource } from '@angular/core';
+import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
 import { toSignal } from '@angular/core/rxjs-interop';
 import { ActivatedRoute, Router, RouterLink } from '@angular/router';
 import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { writeAccess } from '../../api/rights';
 import { Basket } from '../../basket/basket';
-import { columns, Columns } from '../../model/columns';
+import { columns, Columns, possibleColumns } from '../../model/columns';
 import { Field, valueAt } from '../../model/fields';
 import { understand } from '../../model/filter';
 import { brief, entryTitle, inSentence, pluralOf, titleOf } from '../../model/names';
-import { descend, entryOf, formatPath, Path } from '../../model/path';
+import { descend, entryOf, formatPath, Path, schemaPath } from '../../model/path';
 import { isState, Schema } from '../../model/schema';
-import { csvOf, sheetFields, tableOf } from '../../model/sheet';
+import { csvOf, headersOf, sheetFields, tableOf } from '../../model/sheet';
 import { Attempt } from '../../ui/attempt';
+import { CopyButton } from '../../ui/copy-button';
 import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';
 import { FilterBox } from '../../ui/filter-box';
@@ -27,19 +28,22 @@ import { saveFile } from '../../ui/save-file';
 import { Value } from '../../ui/value';
 import { PastNote, viewOfPage } from '../../ui/view';
 import { OwnerMark } from '../../ui/owner';
+import { ColumnChooser } from './column-chooser';
+import { SelectionBar } from './selection-bar';
 
 const PAGE = 50;
+const SELECTED_MAX = 1000;
 const NUMBER = new Intl.NumberFormat('en');
 
 type Entry = Record<string, unknown>;
 
 /**
- * The entries of a list, a page at a time; the server sorts, filters and counts them. The URL says which: `filter`, `sort`, and for later
- * pages `after` (the server's cursor) and `from` (the number of the first entry).
+ * The entries of a list, a page at a time; the server sorts, filters and counts them. The URL says which: `filter`, `sort`, `columns`, and for
+ * later pages `after` (the server's cursor) and `from` (the number of the first entry).
  */
 @Component({
   selector: 'tt-list-page',
-  imports: [Crumbs, Empty, FilterBox, Icon, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, Value],
+  imports: [ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
   templateUrl: './list-page.html',
   styleUrl: './list-page.scss',
   host: { '(document:paste)': 'paste($event)' },
@@ -71,10 +75,22 @@ export class ListPage {
   protected readonly text = computed(() => this.url().get('filter') ?? '');
   protected readonly after = computed(() => this.url().get('after') ?? undefined);
   protected readonly first = computed(() => Number(this.url().get('from')) || 1);
+  protected readonly possible = computed(() => possibleColumns(this.schema()));
+  /** Where this browser keeps the columns that were chosen last. */
+  private readonly memory = computed(() => `trimtab-columns ${this.target()} ${schemaPath(this.path())}`);
+  private readonly remembered = linkedSignal(() => localStorage.getItem(this.memory()));
+  private readonly chosenText = computed(() => this.url().get('columns') ?? this.remembered());
+  /** Nothing for the usual ones. */
+  private readonly chosen = computed(() => this.chosenText()?.split(',').flatMap(key => this.possible().find(field => field.key === key) ?? []));
+  /** Shows the same to anybody, whatever columns they have chosen. */
+  protected readonly link = computed(() => {
+    const queryParams = { ...Object.fromEntries(this.url().keys.map(key => [key, this.url().get(key)])), columns: this.shownKeys().join(',') };
+    return location.origin + this.location.prepareExternalUrl(this.router.createUrlTree(['/targets', this.target()], { queryParams }).toString());
+  });
   /** What is asked for, whichever page of it. */
   private readonly wanted = computed(() => ({
     sort: this.sort() || undefined,
-    filter: understand(this.text(), this.schema()).filter,
+    filter: understand(this.text(), this.schema(), this.chosen()).filter,
     ...this.view.query(),
   }));
 
@@ -83,11 +99,18 @@ export class ListPage {
     loader: ({ params: { target, path, query }, abortSignal }) => this.api.list<Entry>(target, path, query, abortSignal),
   });
   protected readonly shown = latest(this.page, this.path);
-  /** Without those that have no value on this page. */
+  /** Of the usual ones, only those that have a value on this page. */
   protected readonly fields = computed(() => {
     const entries = this.shown()?.entries ?? [];
-    return this.columns().fields.filter(field => entries.some(entry => valueAt(entry, field.key) !== undefined));
+    return this.chosen() ?? this.columns().fields.filter(field => entries.some(entry => valueAt(entry, field.key) !== undefined));
   });
+  protected readonly shownKeys = computed(() => this.fields().map(field => field.key));
+  protected readonly headers = computed(() => headersOf(this.fields()));
+  /** By their paths as text. It lasts over pages, and ends with another filter: nobody changes rows that they can no longer see. */
+  private readonly selection = linkedSignal<unknown, ReadonlyMap<string, Path>>({ source: () => [this.target(), this.path(), this.text()], computation: () => new Map() });
+  protected readonly selected = computed(() => [...this.selection().values()]);
+  protected readonly selectable = computed(() => Math.min(this.shown()?.count ?? 0, SELECTED_MAX));
+  protected readonly isPageSelected = computed(() => !!this.shown()?.entries.every(entry => this.isSelected(entry)));
   protected readonly descend = descend;
   protected readonly isState = isState;
   protected readonly attempt = new Attempt();
@@ -98,7 +121,40 @@ export class ListPage {
 
   private shownFields(): string {
     const { keys, title, fields } = this.columns();
-    return [...keys, ...(title ? [title] : []), ...fields.map(field => field.key)].join(',');
+    return [...keys, ...(title ? [title] : []), ...(this.chosen() ?? fields).map(field => field.key)].join(',');
+  }
+
+  protected chooseColumns(keys?: string[]): void {
+    const text = keys?.join(',') ?? null;
+    if (text === null) localStorage.removeItem(this.memory());
+    else localStorage.setItem(this.memory(), text);
+    this.remembered.set(text);
+    this.go({ columns: text }, { replaceUrl: true });
+  }
+
+  protected isSelected(entry: Entry): boolean {
+    return this.selection().has(formatPath(this.place(entry)));
+  }
+
+  protected select(entries: Entry[], isSelected: boolean): void {
+    const selection = new Map(this.selection());
+    for (const place of entries.map(entry => this.place(entry))) {
+      if (isSelected) selection.set(formatPath(place), place);
+      else selection.delete(formatPath(place));
+    }
+    this.selection.set(selection);
+  }
+
+  /** Everything that matches, on all pages. */
+  protected async selectAll(): Promise<void> {
+    await this.attempt.run(async () => {
+      const query = { ...this.wanted(), limit: SELECTED_MAX, fields: this.columns().keys.join(',') };
+      this.select((await this.api.list<Entry>(this.target(), this.path(), query)).entries, true);
+    });
+  }
+
+  protected selectNone(): void {
+    this.selection.set(new Map());
   }
 
   protected place(entry: Entry): Path {
@@ -124,10 +180,6 @@ export class ListPage {
 
   protected isChanged(entry: Entry): boolean {
     return this.basket.touches(this.target(), this.place(entry));
-  }
-
-  protected label(field: Field): string {
-    return titleOf(field.name, field.schema);
   }
 
   protected number(value: number): string {

@@ -69,6 +69,7 @@ export class NodePage {
   protected readonly isTarget = computed(() => !this.path().length && !this.view.revision() && this.target() !== SYSTEM);
   private readonly write = writeAccess(this.target, this.path);
   protected readonly mayEdit = computed(() => this.write() !== 'none' && !this.view.revision() && !isState(this.schema()) && this.layout().parts.length > 0);
+  protected readonly hasSetup = computed(() => this.write() === 'all' && !!this.schema()['x-hint']?.setup);
   protected readonly mayDelete = computed(() => this.mayEdit() && this.write() === 'all');
   private readonly isInsideChange = computed(() => this.basket.changes().some(change => change.target === this.target() && contains(parsePath(change.path), this.path())));
   protected readonly isChanged = computed(() => !this.view.revision() && this.path().length > 0 && (this.basket.touches(this.target(), this.path()) || this.isInsideChange()));

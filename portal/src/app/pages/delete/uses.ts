@@ -1,6 +1,6 @@
 import { Operation } from '../../api/change-sets';
 import { Field, layout } from '../../model/fields';
-import { contains, formatPath, objectAround, Path } from '../../model/path';
+import { formatPath, objectAround, Path } from '../../model/path';
 import { keysOf, Schema } from '../../model/schema';
 import { fromText, toText } from '../../model/values';
 
@@ -37,7 +37,7 @@ export interface Choice {
 }
 
 /** Everything that has to be done so that nothing refers to what is deleted. */
-export function repairs(target: string, deleted: Path, uses: [Use, Choice][]): Operation[] {
+export function repairs(target: string, deleted: Path[], uses: [Use, Choice][]): Operation[] {
   const values = new Map<string, Operation>();
   for (const [{ path, value, field, all }, choice] of uses) {
     if (choice.repair === 'delete') continue;
@@ -52,7 +52,13 @@ export function repairs(target: string, deleted: Path, uses: [Use, Choice][]): O
       values.set(at, { operation: 'delete', target, path: at });
     }
   }
-  const objects = [deleted, ...uses.filter(([, choice]) => choice.repair === 'delete').map(([use]) => use.object)];
-  const outermost = objects.filter((object, index) => !objects.some((other, at) => at !== index && contains(other, object) && (other.length < object.length || at < index)));
-  return [...values.values(), ...outermost.map(path => ({ operation: 'delete' as const, target, path: formatPath(path) }))];
+  const objects = [...deleted, ...uses.filter(([, choice]) => choice.repair === 'delete').map(([use]) => use.object)];
+  const gone = new Set(objects.map(formatPath));
+  const outermost = new Set(objects.filter(object => !isInside(object.slice(0, -1), gone)).map(formatPath));
+  return [...values.values(), ...[...outermost].map(path => ({ operation: 'delete' as const, target, path }))];
+}
+
+/** Whether a place is one of some objects, or lies in one. */
+export function isInside(place: Path, objects: ReadonlySet<string>): boolean {
+  return place.some((_, index) => objects.has(formatPath(place.slice(0, index + 1))));
 }

@@ -14,6 +14,7 @@ import { mistakes } from '../../form/mistakes';
 import { NodeDocument } from '../../form/node-document';
 import { NodeForm } from '../../form/node-form';
 import { operations } from '../../form/operations';
+import { Unsent } from '../../form/unsent';
 import { Layout, layout, writable } from '../../model/fields';
 import { entryTitle, inSentence, label } from '../../model/names';
 import { formatPath, isEntry, parsePath, Path, schemaPath } from '../../model/path';
@@ -23,7 +24,6 @@ import { Crumbs } from '../../ui/crumbs';
 import { latest } from '../../ui/latest';
 import { pageOf } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
-import { Unsent } from './unsent';
 
 /** With more changes than this, the rules are checked in the review only. */
 const CHECKED_MAX = 200;
@@ -50,7 +50,7 @@ const CHECKED_MAX = 200;
     } @else if (loaded.hasValue()) {
       <tt-node-form
         [document]="loaded.value().document" [target]="target()" [path]="place()" [isNew]="isNew()" [(asJson)]="asJson"
-        action="Add to changes" [save]="save" [violations]="violations()" (cancelled)="cancel()"
+        action="Add to changes" [save]="save" [violations]="violations()" [wanted]="field()" [templates]="loaded.value().templates" (cancelled)="cancel()"
       />
     }
   `,
@@ -69,6 +69,8 @@ export class EditPage {
   readonly path = input('');
   /** For a new entry: the one that it is a copy of. */
   readonly from = input('');
+  /** The key of the field in which somebody wants to mend a violation. */
+  readonly field = input<string>();
   /** Of the route. */
   readonly isNew = input(false);
 
@@ -92,7 +94,7 @@ export class EditPage {
       const document = new NodeDocument(all, node);
       const unsent = new Unsent(`${this.session.person()?.name} ${target} ${formatPath(place)} ${isNew} ${from}`);
       this.isRestored.set(unsent.restore(document, node));
-      return { keys, node, document, unsent };
+      return { keys, node, document, unsent, templates: isNew && !from ? schema['x-hint']?.template : undefined };
     },
   });
 
@@ -111,7 +113,12 @@ export class EditPage {
     },
   });
   private readonly lastChecked = latest(this.checked);
-  protected readonly violations = computed(() => (this.toCheck() && this.lastChecked()) || []);
+  /** Who has come to mend a violation sees it until they change something. */
+  private readonly reviewed = computed(() => {
+    const isAsItWas = this.field() && this.loaded.hasValue() && !this.loaded.value().document.isChanged();
+    return isAsItWas && this.basket.review.hasValue() ? this.basket.review.value().violations.filter(({ target }) => target === this.target()) : [];
+  });
+  protected readonly violations = computed(() => (this.toCheck() && this.lastChecked()) || this.reviewed());
 
   constructor() {
     effect(() => {
@@ -187,7 +194,7 @@ export class EditPage {
   }
 
   private leave(place: Path): void {
-    const { link, query } = pageOf(this.target(), place);
+    const { link, query } = this.field() && this.basket.count() ? { link: ['/changes'], query: {} } : pageOf(this.target(), place);
     void this.router.navigate(link, { queryParams: query });
   }
 }

@@ -27,6 +27,7 @@ export class HistoryPage {
   readonly target = input<string>();
   readonly path = input<string>();
   readonly principal = input<string>();
+  readonly comment = input<string>();
   readonly days = input<string>();
 
   protected readonly periods = PERIODS;
@@ -36,6 +37,7 @@ export class HistoryPage {
     target: this.target(),
     path: this.path(),
     principal: this.principal(),
+    comment: this.comment(),
     since: sinceDays(this.days()),
   }));
   protected readonly before = linkedSignal<unknown, number | undefined>({ source: this.filter, computation: () => undefined });
@@ -67,7 +69,7 @@ export class HistoryPage {
   }
 
   /** The choice is in the URL. Another target has other paths. */
-  protected choose(name: 'target' | 'principal' | 'days', value: string): void {
+  protected choose(name: 'target' | 'principal' | 'comment' | 'days', value: string): void {
     const path = name === 'target' ? { path: null } : {};
     void this.router.navigate([], { queryParams: { [name]: value || null, ...path }, queryParamsHandling: 'merge' });
   }

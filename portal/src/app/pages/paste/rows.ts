@@ -4,8 +4,9 @@ import { Draft, draftOf, fault, isHidden, isMany, objectOf, settled } from '../.
 import { operations } from '../../form/operations';
 import { damageOf, withoutZeros } from '../../model/damage';
 import { Field, Layout, putAt } from '../../model/fields';
-import { titleOf } from '../../model/names';
-import { contains, formatPath, parsePath, Path } from '../../model/path';
+import { sameAs } from '../../model/mending';
+import { label, titleOf } from '../../model/names';
+import { contains, formatPath, keyBelow, parsePath, Path } from '../../model/path';
 import { textsOf } from '../../model/sheet';
 
 export interface Cell {
@@ -131,10 +132,10 @@ export function judged(rows: Row[], columns: (Field | undefined)[], violations: 
     const path = parsePath(violation.path);
     const row = byOperation[(violation.operation ?? 0) - 1] ?? marked.find(candidate => contains(candidate.path, path));
     if (!row) return true;
-    const key = path.slice(row.path.length).map(step => step.name).join('/');
+    const key = sameAs(violation)?.keys[0] ?? keyBelow(row.path, path);
     const cell = row.cells[columns.findIndex(field => field && field.key === key)];
     if (cell) cell.fault = inWords(violation);
-    else row.faults.push(inWords(violation));
+    else row.faults.push(key ? `${label(key.replaceAll('/', ' '))}: ${inWords(violation)}` : inWords(violation));
     return false;
   });
   return { rows: marked, others };

@@ -2,6 +2,7 @@ import { Component, computed, inject, input, linkedSignal, resource, signal } fr
 import { Roles } from '../../api/roles';
 import { SYSTEM, Targets } from '../../api/targets';
 import { groupInWords, groupOf } from '../../model/groups';
+import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Icon } from '../../ui/icon';
 import { ProblemNote } from '../../ui/problem-note';
 
@@ -10,7 +11,7 @@ const OTHER = '*';
 /** The roles that somebody has: everywhere, or on one target. Other groups, such as those that a workflow asks, can be typed. */
 @Component({
   selector: 'tt-roles-field',
-  imports: [Icon, ProblemNote],
+  imports: [AddElsewhere, Icon, ProblemNote],
   template: `
     <fieldset>
       <legend>Roles</legend>
@@ -37,6 +38,7 @@ const OTHER = '*';
         @if (picked()) { <button type="button" class="button" (click)="add()">Add another</button> }
       </div>
       <p class="soft small">{{ about() }}</p>
+      <tt-add-elsewhere [link]="['/roles']" (back)="roles.reload()">Define another role</tt-add-elsewhere>
       @if (roles.error() ?? targets.error(); as error) { <tt-problem [error]="error" canRetry (retry)="roles.reload(); targets.reload()" /> }
     </fieldset>
   `,

@@ -19,6 +19,7 @@ import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
 import { Sync } from '../../ui/sync';
 import { StuckTarget } from './stuck-target';
+import { Welcome } from './welcome';
 
 const STUCK_MAX = 10;
 const TARGETS_MAX = 60;
@@ -30,7 +31,7 @@ const WORKFLOWS_PACE = 10_000;
 /** The first page: what somebody has to look at now, then whether everything is in effect. */
 @Component({
   selector: 'tt-start',
-  imports: [Ago, Empty, Pill, ProblemNote, RouterLink, StuckTarget, Sync],
+  imports: [Ago, Empty, Pill, ProblemNote, RouterLink, StuckTarget, Sync, Welcome],
   templateUrl: './start.html',
   styleUrl: './start.scss',
 })
@@ -81,7 +82,12 @@ export class StartPage {
     if (this.partly.hasValue() && this.partly.value().count) return 'Some values are not in effect';
     return this.shown()?.count ? 'Everything is in effect' : 'Welcome';
   });
-  protected readonly unfinished = computed(() => (this.basket.count() === 1 ? 'Your change' : `Your ${this.basket.count()} changes`));
+  private readonly review = latest(this.basket.review, this.basket.id);
+  /** As their page counts them. */
+  protected readonly unfinished = computed(() => {
+    const count = this.review()?.edits.length;
+    return count === 1 ? 'Your change' : count ? `Your ${count} changes` : 'Your changes';
+  });
   protected readonly changedTargets = computed(() => {
     const names = new Set(this.basket.changes().map(({ target }) => (nameOf(target))));
     return [...names].join(', ');

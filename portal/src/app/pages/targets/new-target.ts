@@ -4,9 +4,10 @@ import { Router, RouterLink } from '@angular/router';
 import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
 import { Models } from '../../api/models';
-import { SYSTEM, Targets } from '../../api/targets';
+import { SYSTEM, TARGET_NAME, Targets } from '../../api/targets';
 import { Basket } from '../../basket/basket';
 import { formatPath } from '../../model/path';
+import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Attempt } from '../../ui/attempt';
 import { ProblemNote } from '../../ui/problem-note';
 
@@ -28,7 +29,7 @@ interface Answers {
 /** A new target: its name, its model, and how to reach its backend. Everything else is set on its own pages. */
 @Component({
   selector: 'tt-new-target',
-  imports: [FormField, FormRoot, ProblemNote, RouterLink],
+  imports: [AddElsewhere, FormField, FormRoot, ProblemNote, RouterLink],
   templateUrl: './new-target.html',
   styleUrl: './new-target.scss',
 })
@@ -50,7 +51,7 @@ export class NewTarget {
     this.value,
     path => {
       required(path.name, { message: 'Give it a name.' });
-      pattern(path.name, /^[a-z0-9][a-z0-9.-]{0,62}$/, { message: 'Use small letters, digits, dots and hyphens; begin with a letter or digit.' });
+      pattern(path.name, TARGET_NAME.pattern, { message: TARGET_NAME.rule });
       required(path.model, { message: 'Choose what kind of thing it is.' });
       pattern(path.port, /^[1-9]\d{0,4}$/, { message: 'A port is a number from 1 to 65535.' });
     },

@@ -1,9 +1,11 @@
 import { Component, computed, inject, input, output, resource } from '@angular/core';
 import { Configurations } from '../../api/configurations';
+import { Session } from '../../api/session';
 import { SYSTEM, Targets } from '../../api/targets';
 import { quoted } from '../../model/filter';
 import { label } from '../../model/names';
 import { parsePath } from '../../model/path';
+import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Icon } from '../../ui/icon';
 import { ProblemNote } from '../../ui/problem-note';
 import { Member, Wanted } from './wanted';
@@ -17,7 +19,7 @@ type Entry = Record<string, unknown>;
 /** A control for one part of what a workflow wants to be given: a value, an object with its members, or a list. */
 @Component({
   selector: 'tt-input-field',
-  imports: [Icon, ProblemNote],
+  imports: [AddElsewhere, Icon, ProblemNote],
   template: `
     @switch (kind()) {
       @case ('object') {
@@ -61,6 +63,13 @@ type Entry = Record<string, unknown>;
             </datalist>
           }
         }
+        @if (schema()['x-choose']; as list) {
+          @if (list === 'targets') {
+            @if (session.isAdministrator()) { <tt-add-elsewhere [link]="['/new-target']" (back)="found.reload()">Add and commit one</tt-add-elsewhere> }
+          } @else if (target()) {
+            <tt-add-elsewhere [link]="['/targets', target(), 'new']" [query]="{ path: list }" (back)="found.reload()">Add and commit one</tt-add-elsewhere>
+          }
+        }
         @if (found.error(); as error) { <tt-problem [error]="error" canRetry (retry)="found.reload()" /> }
         @if (about()) { <p class="soft small">{{ about() }}</p> }
       }
@@ -79,6 +88,7 @@ type Entry = Record<string, unknown>;
 export class InputField {
   private readonly targets = inject(Targets);
   private readonly configurations = inject(Configurations);
+  protected readonly session = inject(Session);
   readonly id = input.required<string>();
   readonly name = input.required<string>();
   readonly schema = input.required<Wanted>();

@@ -68,6 +68,9 @@ public final class TransactionsCommand implements Callable<Integer> {
     @Option(names = "--by", paramLabel = "USER", description = "only those of this user")
     private String principal = "";
 
+    @Option(names = "--comment", paramLabel = "TEXT", description = "only those with this text in their comment")
+    private String comment = "";
+
     @Option(names = "--since", paramLabel = "TIME", description = "only later ones; such as 2026-11-21T10:00:00Z")
     private String since = "";
 
@@ -108,11 +111,18 @@ public final class TransactionsCommand implements Callable<Integer> {
 
     private Map<String, String> filters() {
         return Map.of(
-                "target", target,
-                "path", path == null ? "" : path.text(),
-                "principal", principal,
-                "since", since,
-                "until", until);
+                "target",
+                target,
+                "path",
+                path == null ? "" : path.text(),
+                "principal",
+                principal,
+                "comment",
+                comment,
+                "since",
+                since,
+                "until",
+                until);
     }
 
     private List<String> table(JsonNode list) {

@@ -250,6 +250,10 @@ final class ProvisioningTest {
                                 .path("values"),
                         "value"))
                 .containsExactly("berlin-development", "berlin-production");
+        assertThat(get("acme", "pick-list", "/site[site-id=plant]/provisioned/cluster")
+                        .path("source"))
+                .extracting(JsonNode::asText)
+                .containsExactly("sites", "/site[name=berlin]/cluster[name=*]/name");
         assertThat(commit(operation("update", "acme", "/site[site-id=plant]/provisioned/cluster", "'central'"))
                         .status())
                 .isEqualTo(422);

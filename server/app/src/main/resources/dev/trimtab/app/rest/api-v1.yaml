@@ -949,6 +949,10 @@ paths:
           in: query
           description: Only those of this time or earlier.
           schema: {type: string, format: date-time}
+        - name: comment
+          in: query
+          description: Only those with this text in their comment, in any case.
+          schema: {type: string}
       responses:
         <<: *read
         '200':
@@ -2891,6 +2895,14 @@ components:
               value: {type: string}
               text: {type: string, description: What people call it.}
         more: {type: boolean, description: Whether there are more than are listed.}
+        source:
+          title: PickSource
+          type: object
+          description: 'Of a reference: the leaves that the values come from.'
+          required: [target, path]
+          properties:
+            target: {type: string}
+            path: {type: string, description: With * for each key that may have any value.}
     Workflow:
       type: object
       required: [name, version, title, summary, enabled, triggers]
@@ -3551,6 +3563,10 @@ components:
         column: {type: array, items: {type: string}, description: 'Of a list: the members that its table shows.'}
         left: {type: string, description: A list in the entry that is drawn to its left.}
         right: {type: string, description: A list in the entry that is drawn to its right.}
+        template: {type: string, description: 'Of a list: the list whose entries a new entry can begin from.'}
+        guide: {type: object, additionalProperties: true, description: 'Of a list: a short form that makes an entry with all that it needs. See /system/hints/hint/guide.'}
+        setup: {type: array, items: {type: string}, description: 'Of the root: the lists whose guides lead through an empty target.'}
+        adapter: {type: string, description: 'Of the root: the adapter that the setup gives a new target.'}
     MenuHint:
       type: object
       required: [path, isList]

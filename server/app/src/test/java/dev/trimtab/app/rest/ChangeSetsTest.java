@@ -167,6 +167,12 @@ final class ChangeSetsTest {
                         .json()
                         .findValuesAsText("value"))
                 .contains("gold", "video");
+        assertThat(rest.get("/api/v1/targets/acme/pick-list?path="
+                                + leaf.replace("[", "%5B").replace("]", "%5D"))
+                        .json()
+                        .at("/source/path")
+                        .asText())
+                .isEqualTo("/traffic-class[traffic-class-id=*]/traffic-class-id");
         add(
                 set,
                 "create",

@@ -42,7 +42,7 @@ final class HintsTest {
         try (var file = HintsTest.class.getResourceAsStream("/yang/aether/2.1.0/hints.json")) {
             for (JsonNode hint : RestFixture.JSON.readTree(file)) {
                 ((ObjectNode) hint).put("model", "elsewhere");
-                Answer stored = rest.post(HINTS, hint.toString());
+                Answer stored = rest.post(HINTS, hint.toString().replace("'", "\\u0027")); // the fixture takes ' for "
                 assertThat(stored.status()).as(hint + ": " + stored.text()).isEqualTo(201);
                 String path = hint.get("path").asText();
                 assertThat(schema(path).status()).as(path).isEqualTo(200);
@@ -64,6 +64,21 @@ final class HintsTest {
         }
         assertThat(rest.delete("/api/v1/targets/system/data?path=/system/hints").status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void guidesOfAetherNameWhatIsInTheModel() {
+        for (String list : new String[] {"/site", "/site/slice", "/site/device-group", "/site/device"}) {
+            JsonNode guide = schema(list).json().at("/x-hint/guide");
+            String parent = list.substring(0, list.lastIndexOf('/') + 1);
+            var paths = Stream.of("path", "entry-of")
+                    .flatMap(member -> guide.findValuesAsText(member).stream())
+                    .map(path -> (path.startsWith("/") ? path : parent + path).replaceAll("\\[[^]]*]", ""));
+
+            assertThat(paths)
+                    .isNotEmpty()
+                    .allSatisfy(path -> assertThat(schema(path).status()).isEqualTo(200));
+        }
     }
 
     @Test

@@ -90,6 +90,15 @@ final class TransactionsTest {
         assertThat(indexes("?" + pdb + "&until=2001-01-01T00:00:00%2B01:00")).isEmpty();
     }
 
+    @Test
+    void historyIsAskedByATextInTheCommentInAnyCase() {
+        rest.put(VIDEO + "?comment=Ticket%20OPS-7", "{'qci': 2}");
+        rest.put(VIDEO + "/pdb?comment=other", "100");
+
+        assertThat(indexes("?comment=ticket%20ops")).containsExactly(3L);
+        assertThat(indexes("?comment=ops-8")).isEmpty();
+    }
+
     private List<Long> indexes(String query) {
         List<Long> indexes = new ArrayList<>();
         rest.get("/api/v1/transactions" + query)

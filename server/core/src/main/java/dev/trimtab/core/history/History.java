@@ -104,7 +104,7 @@ public final class History {
                 continue; // not counted: these are only the transactions of a minute at each end
             }
             looked++;
-            if (filter.isBy(transaction)) {
+            if (filter.fitsAuthorAndComment(transaction)) {
                 visible(principal, transaction)
                         .filter(entry -> concerns(entry, filter, below))
                         .ifPresent(entries::add);

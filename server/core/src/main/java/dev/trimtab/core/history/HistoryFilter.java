@@ -3,6 +3,7 @@ package dev.trimtab.core.history;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -13,8 +14,10 @@ import java.util.Optional;
  * @param principal who made them; empty for anybody
  * @param since time of the first
  * @param until time of the last
+ * @param comment a text that their comments contain, in any case; empty for any
  */
-public record HistoryFilter(Optional<TargetId> target, Path path, String principal, Instant since, Instant until) {
+public record HistoryFilter(
+        Optional<TargetId> target, Path path, String principal, Instant since, Instant until, String comment) {
     public static final HistoryFilter ALL =
             new HistoryFilter(Optional.empty(), Path.ROOT, "", Instant.MIN, Instant.MAX);
 
@@ -24,8 +27,18 @@ public record HistoryFilter(Optional<TargetId> target, Path path, String princip
         }
     }
 
-    boolean isBy(Transaction transaction) {
-        return principal.isEmpty() || principal.equals(transaction.principal());
+    /** With any comment. */
+    public HistoryFilter(Optional<TargetId> target, Path path, String principal, Instant since, Instant until) {
+        this(target, path, principal, since, until, "");
+    }
+
+    boolean fitsAuthorAndComment(Transaction transaction) {
+        return (principal.isEmpty() || principal.equals(transaction.principal()))
+                && (comment.isEmpty() || lowerCase(transaction.comment()).contains(lowerCase(comment)));
+    }
+
+    private static String lowerCase(String text) {
+        return text.toLowerCase(Locale.ROOT);
     }
 
     boolean includes(Instant time) {

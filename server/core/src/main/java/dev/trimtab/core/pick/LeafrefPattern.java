@@ -4,12 +4,15 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.AbstractQName;
+import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.model.api.PathExpression;
 import org.opendaylight.yangtools.yang.xpath.api.YangBinaryExpr;
 import org.opendaylight.yangtools.yang.xpath.api.YangExpr;
@@ -58,12 +61,11 @@ final class LeafrefPattern {
     }
 
     private Optional<PathElement> element(Path above, QNameStep step) {
-        String name = name(step.getQName());
+        SchemaNode schema = child(above, step.getQName());
+        String name = schema == null
+                ? name(step.getQName())
+                : schema.path().elements().getLast().name();
         Map<String, String> keys = new HashMap<>();
-        var schema = visible.model().root();
-        for (PathElement element : above.child(name).elements()) {
-            schema = schema == null ? null : schema.child(element.name());
-        }
         if (schema != null) {
             schema.keys().forEach(key -> keys.put(key, PathElement.ANY));
         }
@@ -77,6 +79,19 @@ final class LeafrefPattern {
             }
         }
         return Optional.of(new PathElement(name, keys));
+    }
+
+    /** By its module too: siblings of several modules may have the same name. */
+    private @Nullable SchemaNode child(Path above, AbstractQName name) {
+        SchemaNode parent = visible.model().root();
+        for (PathElement element : above.elements()) {
+            parent = parent == null ? null : parent.child(element.name());
+        }
+        if (parent == null) {
+            return null;
+        }
+        SchemaNode exact = name instanceof QName qualified ? parent.child(qualified) : null;
+        return exact == null ? parent.child(name(name)) : exact;
     }
 
     private static String key(YangExpr expression) {
@@ -96,6 +111,7 @@ final class LeafrefPattern {
         return path.getLocationPath()
                 .flatMap(steps -> follow(steps, leaf))
                 .flatMap(at -> visible.find(at, Content.CONFIG, true).stream().findFirst())
+                .filter(match -> !match.instance().schema().isSecret())
                 .map(LeafrefPattern::text);
     }
 

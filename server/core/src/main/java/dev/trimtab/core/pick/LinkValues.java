@@ -10,6 +10,7 @@ import dev.trimtab.engine.validation.Link;
 import dev.trimtab.engine.validation.Links;
 import dev.trimtab.model.PickedValue;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,6 +35,19 @@ record LinkValues(VisibleTarget visible, Supplier<List<VisibleTarget>> all) {
                 .stream()
                 .map(value -> new PickedValue(value, ""))
                 .toList();
+    }
+
+    /** Empty also where the principal may not see those entries. */
+    Optional<PickList.Source> source(Instance leaf) {
+        TargetSnapshot snapshot = visible.view().snapshot();
+        return snapshot.served()
+                .validator()
+                .links()
+                .choices(snapshot.root(), leaf)
+                .filter(choices -> ofModel(choices.model())
+                        .anyMatch(other -> name(other).equals(choices.target())
+                                && other.visibility().visible(choices.entry())))
+                .map(choices -> new PickList.Source(choices.target(), choices.entry()));
     }
 
     private List<String> keys(Link choices) {

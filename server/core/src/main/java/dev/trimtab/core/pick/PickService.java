@@ -57,7 +57,9 @@ public final class PickService {
         if (values.isEmpty()) {
             plugin.ifPresent(Plugin::requireAvailable); // it may be one that knew some
         }
-        return list(values, prefix, limit);
+        Optional<PickList.Source> source =
+                new LinkValues(visible, all).source(instance).or(() -> new TypeValues(visible, instance).source());
+        return list(values, prefix, limit, source);
     }
 
     /** As {@link #pick}, but all the values that the model itself allows; its code is not asked. */
@@ -92,13 +94,13 @@ public final class PickService {
         return new String(visible.json(root, STRICT), StandardCharsets.UTF_8);
     }
 
-    private static PickList list(List<PickedValue> values, String prefix, int limit) {
+    private static PickList list(List<PickedValue> values, String prefix, int limit, Optional<PickList.Source> source) {
         Map<String, PickedValue> distinct = new LinkedHashMap<>();
         for (PickedValue value : values) {
             if (value.value().startsWith(prefix)) {
                 distinct.putIfAbsent(value.value(), value);
             }
         }
-        return new PickList(distinct.values().stream().limit(limit).toList(), distinct.size() > limit);
+        return new PickList(distinct.values().stream().limit(limit).toList(), distinct.size() > limit, source);
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.model.api.IdentitySchemaNode;
+import org.opendaylight.yangtools.yang.model.api.PathExpression;
 import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
 import org.opendaylight.yangtools.yang.model.api.type.BitsTypeDefinition;
 import org.opendaylight.yangtools.yang.model.api.type.BooleanTypeDefinition;
@@ -40,6 +41,17 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
                 union.getTypes().stream().flatMap(member -> of(member).stream()).toList();
             default -> List.of();
         };
+    }
+
+    /** What the leaf refers to, if it is a leafref. */
+    Optional<PickList.Source> source() {
+        if (!(leaf.schema().type().definition() instanceof LeafrefTypeDefinition leafref)
+                || !(leafref.getPathStatement().getSteps() instanceof PathExpression.LocationPathSteps)) {
+            return Optional.empty();
+        }
+        String target = visible.view().snapshot().target().value();
+        return LeafrefPattern.of(visible, leaf.path(), leafref.getPathStatement())
+                .map(leaves -> new PickList.Source(target, leaves));
     }
 
     private static PickedValue value(String value, String text) {

@@ -24,6 +24,7 @@ public final class SystemModel {
                         .implemented("yang/system/1.0.0", "trimtab-system")
                         .imported("yang/system/1.0.0", "trimtab-git")
                         .imported("yang/system/1.0.0", "trimtab-approval")
+                        .imported("yang/system/1.0.0", "trimtab-guides")
                         .imported("yang/system/1.0.0", "trimtab-telemetry")
                         .imported("yang/adapter/1.0.0", "trimtab-adapter")
                         .imported("META-INF/yang", "ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15")

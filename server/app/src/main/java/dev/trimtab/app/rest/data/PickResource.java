@@ -58,6 +58,10 @@ public final class PickResource {
                 entry.put("text", value.text());
             }
         });
+        list.source()
+                .ifPresent(source -> body.putObject("source")
+                        .put("target", source.target())
+                        .put("path", source.leaves().toString()));
         ctx.contentType(Media.JSON.type()).result(Json.bytes(body.put("more", list.more())));
     }
 }

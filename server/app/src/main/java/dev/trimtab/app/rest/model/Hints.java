@@ -52,6 +52,7 @@ public final class Hints {
                 .filter(hint -> hint.has("menu"))
                 .sorted(Comparator.comparingInt(hint -> hint.get("menu").asInt()))
                 .flatMap(hint -> node(hint, model).map(node -> hint.put("isList", node.kind() == SchemaNode.Kind.LIST)))
+                .map(hint -> hint.remove(List.of("guide")))
                 .toList();
     }
 

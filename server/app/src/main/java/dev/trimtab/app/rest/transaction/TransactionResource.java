@@ -61,7 +61,8 @@ public final class TransactionResource {
 
     /** The newest first; {@code next} is the value of {@code before} that gives the next page, and is absent on the last. */
     public void list(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("limit", "before", "target", "path", "principal", "since", "until"));
+        Query query =
+                Query.of(ctx, Set.of("limit", "before", "target", "path", "principal", "comment", "since", "until"));
         int limit = (int) query.number("limit", 1, History.PAGE_MAX, LIMIT_DEFAULT);
         long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
         History.Page page = history.page(principal, filter(query), before, limit);
@@ -82,11 +83,13 @@ public final class TransactionResource {
             throw Json.malformed("query parameter 'path' needs 'target': a path is one of a target");
         }
         String principal = query.text("principal");
+        String comment = query.text("comment");
         return new HistoryFilter(
                 Optional.ofNullable(target).map(ModelRequest::target),
                 query.text("path") == null ? Path.ROOT : query.path("path"),
                 principal == null ? "" : principal,
                 query.time("since", Instant.MIN),
-                query.time("until", Instant.MAX));
+                query.time("until", Instant.MAX),
+                comment == null ? "" : comment);
     }
 }

@@ -1,4 +1,4 @@
-import { NodeDocument } from '../../form/node-document';
+import { NodeDocument } from './node-document';
 
 interface Kept {
   /** What the server had when the form was opened. */

@@ -1,0 +1,139 @@
+import { Component, inject, Injector } from '@angular/core';
+import { takeUntilDestroyed } from '@angular/core/rxjs-interop';
+import { MAT_DIALOG_DATA, MatDialog, MatDialogRef } from '@angular/material/dialog';
+import { NavigationStart, Router } from '@angular/router';
+import { filter, firstValueFrom } from 'rxjs';
+import { Problem, Violation } from '../api/problem';
+import { Basket } from '../basket/basket';
+import { GuideForm } from '../guide/guide-form';
+import { layout, putAt, valueAt, writable } from '../model/fields';
+import { entryOf, formatPath, Path } from '../model/path';
+import { keysOf } from '../model/schema';
+import { toText } from '../model/values';
+import { Attempt } from '../ui/attempt';
+import { ProblemNote } from '../ui/problem-note';
+import { objectOf } from './draft';
+import { NodeDocument } from './node-document';
+import { NodeForm } from './node-form';
+import { Source } from './offers';
+import { EntryKeeper, OWN_FIELD_PREFIX } from './surroundings';
+
+interface Wish {
+  source: Source;
+  /** What was typed into the picker. */
+  text: string;
+  isGuided: boolean;
+  keeper: EntryKeeper | null;
+}
+
+/** Lets somebody make the entry that a picker lacks. Answers with the value for the picker, or with nothing if they give up. */
+export function askForEntry(injector: Injector, data: Wish): Promise<string | undefined> {
+  const look = { width: '680px', maxWidth: 'calc(100vw - 16px)', ariaLabel: `New ${data.source.name}` };
+  // A click beside it would lose what was typed.
+  return firstValueFrom(
+    injector
+      .get(MatDialog)
+      .open<NewEntry, Wish, string>(NewEntry, { data, ...look, disableClose: true, restoreFocus: false })
+      .afterClosed(),
+  );
+}
+
+/** The form of a new entry, above the form that needs it. */
+@Component({
+  selector: 'tt-new-entry',
+  imports: [GuideForm, NodeForm, ProblemNote],
+  providers: [OWN_FIELD_PREFIX],
+  template: `
+    <h2>New {{ source.name }}</h2>
+    @if (attempt.failure(); as error) {
+      <tt-problem [error]="error" />
+    }
+    @if (wish.isGuided && source.schema['x-hint']?.guide) {
+      <tt-guide-form
+        [target]="source.target"
+        [list]="list"
+        [name]="wish.text"
+        action="Add and choose"
+        canCancel
+        (done)="made($event)"
+        (cancelled)="dialog.close()"
+      />
+    } @else {
+      <tt-node-form
+        [document]="document"
+        [target]="source.target"
+        [path]="source.list"
+        [isNew]="true"
+        action="Add and choose"
+        [save]="save"
+        (cancelled)="dialog.close()"
+      />
+    }
+  `,
+  styles: `
+    :host {
+      display: grid;
+      gap: 14px;
+      max-height: 90vh;
+      padding: 20px 20px 0;
+      overflow: auto;
+      scroll-padding-bottom: 90px;
+      border: 1px solid var(--line-strong);
+      border-radius: 14px;
+      background: var(--page);
+      color: var(--ink);
+    }
+    h2 {
+      font-size: 19px;
+    }
+    @media (max-width: 640px) {
+      :host {
+        padding-inline: 10px;
+      }
+    }
+  `,
+  host: { '(keydown.escape)': 'escape()' },
+})
+export class NewEntry {
+  private readonly basket = inject(Basket);
+  protected readonly wish = inject<Wish>(MAT_DIALOG_DATA);
+  protected readonly dialog = inject<MatDialogRef<NewEntry, string>>(MatDialogRef);
+  protected readonly source = this.wish.source;
+  protected readonly list = formatPath(this.source.list);
+  protected readonly attempt = new Attempt();
+  protected readonly document = this.begin();
+
+  constructor() {
+    const leaving = inject(Router).events.pipe(filter(event => event instanceof NavigationStart));
+    leaving.pipe(takeUntilDestroyed()).subscribe(() => this.dialog.close());
+  }
+
+  private begin(): NodeDocument {
+    const { schema, key } = this.source;
+    const all = writable(layout(schema, keysOf(schema)));
+    const field = all.parts.flatMap(part => part.fields).find(one => one.key === key);
+    const node = {};
+    if (this.wish.text && field) putAt(node, field.repeats ?? key, this.wish.text);
+    return new NodeDocument(all, node);
+  }
+
+  protected readonly save = async (): Promise<Violation[]> => {
+    const { target, list, schema, key } = this.source;
+    const value = objectOf('', this.document.layout, this.document.draft());
+    const isSaved = await this.attempt.run(async () => {
+      if (!this.wish.keeper?.keep(target, list, value)) {
+        await this.basket.add([{ operation: 'create', target, path: formatPath(entryOf(list, keysOf(schema), value)), value }]);
+      }
+      this.dialog.close(toText(valueAt(value, key)));
+    });
+    return isSaved ? [] : Problem.from(this.attempt.failure()).violations;
+  };
+
+  protected made(entry: Path): void {
+    this.dialog.close(entry.at(-1)!.keys[this.source.key]);
+  }
+
+  protected escape(): void {
+    if (!this.wish.isGuided && !this.document.isChanged()) this.dialog.close();
+  }
+}

@@ -1,0 +1,63 @@
+import { inject, Injectable } from '@angular/core';
+import { Operation } from '../api/change-sets';
+import { Configurations, Pick } from '../api/configurations';
+import { Rights } from '../api/rights';
+import { Schemas } from '../api/schemas';
+import { Basket } from '../basket/basket';
+import { columns } from '../model/columns';
+import { quoted } from '../model/filter';
+import { inSentence, titleOf } from '../model/names';
+import { parsePath, Path, sourceList } from '../model/path';
+import { isState, Schema } from '../model/schema';
+
+const ENTRIES_MAX = 50;
+
+/** A list in which somebody may make the entry that a picker lacks. */
+export interface Source {
+  target: string;
+  list: Path;
+  schema: Schema;
+  /** What one entry is called, inside a sentence. */
+  name: string;
+  /** The leaf of an entry that is picked. */
+  key: string;
+}
+
+export interface Offer {
+  values: Pick[];
+  source?: Source;
+}
+
+/** What a picker offers, with the changes that are not committed. */
+@Injectable({ providedIn: 'root' })
+export class Offers {
+  private readonly configurations = inject(Configurations);
+  private readonly schemas = inject(Schemas);
+  private readonly rights = inject(Rights);
+  private readonly basket = inject(Basket);
+
+  async ofLeaf(target: string, leaf: Path, prefix: string, typed: Operation[], signal: AbortSignal): Promise<Offer> {
+    const { values, source } = await this.configurations.picks(target, leaf, prefix, this.basket.view(), signal, typed);
+    const from = source && sourceList(parsePath(source.path));
+    return { values, source: from && (await this.source(source.target, from.list, from.key)) };
+  }
+
+  async ofList(target: string, list: Path, text: string, signal: AbortSignal): Promise<Offer> {
+    const { keys, title } = columns(await this.schemas.at(target, list));
+    const names = title ? [keys[0], title] : [keys[0]];
+    const filter = text ? names.map(name => `${name} contains ${quoted(text)}`).join(' or ') : undefined;
+    const query = { limit: ENTRIES_MAX, fields: names.join(','), filter, ...this.basket.view() };
+    const { entries } = await this.configurations.list<Record<string, string>>(target, list, query, signal);
+    return {
+      values: entries.map(entry => ({ value: String(entry[keys[0]]), text: title && entry[title] })),
+      source: await this.source(target, list, keys[0]),
+    };
+  }
+
+  private async source(target: string, list: Path, key: string): Promise<Source | undefined> {
+    const [schema, access] = await Promise.all([this.schemas.at(target, list), this.rights.access('write', target, list)]);
+    return access === 'all' && !isState(schema)
+      ? { target, list, schema, key, name: inSentence(titleOf(list.at(-1)!.name, schema)) }
+      : undefined;
+  }
+}

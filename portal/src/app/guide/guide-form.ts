@@ -1,0 +1,215 @@
+import {
+  afterRenderEffect,
+  booleanAttribute,
+  Component,
+  computed,
+  effect,
+  ElementRef,
+  inject,
+  Injector,
+  input,
+  linkedSignal,
+  output,
+  resource,
+  signal,
+  untracked,
+} from '@angular/core';
+import { FormRoot } from '@angular/forms/signals';
+import { Violation } from '../api/problem';
+import { Session } from '../api/session';
+import { FieldRow } from '../form/field-row';
+import { formOf } from '../form/form-of';
+import { Mistake, mistakes } from '../form/mistakes';
+import { NodeDocument } from '../form/node-document';
+import { Unsent } from '../form/unsent';
+import { placeOf } from '../model/guide';
+import { parsePath, Path } from '../model/path';
+import { Attempt } from '../ui/attempt';
+import { ProblemNote } from '../ui/problem-note';
+import { ViolationNote } from '../ui/violation-note';
+import { Asked, Guides } from './guides';
+
+/** The guide of a list: a few questions, whose answers make an entry and all that it needs. */
+@Component({
+  selector: 'tt-guide-form',
+  imports: [FieldRow, FormRoot, ProblemNote, ViolationNote],
+  template: `
+    @if (loaded.error(); as error) {
+      <tt-problem [error]="error" canRetry (retry)="loaded.reload()" />
+    } @else if (form(); as form) {
+      <form [formRoot]="form">
+        @for (section of sections(); track section) {
+          <fieldset class="card">
+            @if (section[0].question.section; as name) {
+              <legend>{{ name }}</legend>
+            }
+            <div class="fields">
+              @for (one of section; track one.field.key) {
+                <tt-field-row
+                  [field]="one.field"
+                  [text]="form.text[one.field.key]"
+                  [before]="form.text[one.field.key]().value()"
+                  [document]="loaded.value()!.document"
+                  [target]="target()"
+                  [path]="pathOf(one)"
+                  [isList]="!one.question.path"
+                  [isGuided]="!!one.question.guided"
+                  [told]="told(one)"
+                  isAllSaid
+                />
+              }
+            </div>
+          </fieldset>
+        }
+        @if (violations().length) {
+          <section class="card stack wrong-box" role="alert">
+            @for (violation of violations(); track $index) {
+              <tt-violation [violation]="violation" />
+            }
+          </section>
+        }
+        @if (attempt.failure(); as error) {
+          <tt-problem [error]="error" />
+        }
+        <div class="row actions">
+          <ng-content />
+          @if (canCancel()) {
+            <button type="button" class="button" (click)="cancel()">Cancel</button>
+          }
+          <button class="button main" [disabled]="form().submitting()">{{ action() }}</button>
+        </div>
+      </form>
+    }
+  `,
+  styles: `
+    :host {
+      display: block;
+    }
+    form {
+      display: grid;
+      gap: 14px;
+    }
+    fieldset {
+      min-width: 0;
+      margin: 0;
+    }
+    legend {
+      float: left;
+      margin-bottom: 12px;
+      padding: 0;
+      font-size: 15px;
+      font-weight: 650;
+    }
+    .fields {
+      display: grid;
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+      gap: 16px 24px;
+      clear: both;
+    }
+    .wrong-box {
+      border-color: var(--bad);
+    }
+    .actions {
+      position: sticky;
+      bottom: 0;
+      justify-content: flex-end;
+      padding: 12px 0;
+      background: var(--page);
+    }
+  `,
+})
+export class GuideForm {
+  private readonly guides = inject(Guides);
+  private readonly session = inject(Session);
+  private readonly injector = inject(Injector);
+  readonly target = input.required<string>();
+  /** The path of the list, as text. */
+  readonly list = input.required<string>();
+  /** The answer to the first question, where it is known. */
+  readonly name = input('');
+  readonly action = input.required<string>();
+  readonly canCancel = input(false, { transform: booleanAttribute });
+  /** With the entry that is in the changes now. */
+  readonly done = output<Path>();
+  readonly cancelled = output();
+
+  protected readonly attempt = new Attempt();
+  protected readonly violations = signal<Violation[]>([]);
+  protected readonly loaded = resource({
+    params: () => ({ target: this.target(), list: this.list(), name: this.name() }),
+    loader: async ({ params: { target, list, name } }) => {
+      const prepared = await this.guides.prepare(target, parsePath(list));
+      const fields = prepared.asked.map(({ field }) => field);
+      const node = Object.fromEntries(
+        prepared.asked.map(({ field, first }, index) => [field.key, (!index && name) || first]).filter(([, text]) => text),
+      );
+      const document = new NodeDocument({ parts: [{ key: '', name: '', schema: {}, fields }], lists: [] }, node);
+      const unsent = new Unsent(`${this.session.person()?.name} ${target} ${list} guide ${name}`);
+      unsent.restore(document, node);
+      return { prepared, node, document, unsent };
+    },
+  });
+  /** What the server has found; another answer than the one at fault may mend it. */
+  private readonly refused = linkedSignal<unknown, Mistake[]>({
+    source: () => this.loaded.hasValue() && this.loaded.value().document.draft(),
+    computation: () => [],
+  });
+  protected readonly form = computed(() => {
+    if (!this.loaded.hasValue()) return undefined;
+    const { document } = this.loaded.value();
+    const submission = { action: () => this.submit(), onInvalid: () => this.focus(mistakes(document, true)[0]?.key) };
+    return untracked(() => formOf(document, () => true, this.injector, submission));
+  });
+  protected readonly sections = computed(() => {
+    const sections: Asked[][] = [];
+    for (const one of this.loaded.value()?.prepared.asked ?? []) {
+      if (one.question.section || !sections.length) sections.push([]);
+      sections.at(-1)!.push(one);
+    }
+    return sections;
+  });
+
+  constructor() {
+    effect(() => {
+      if (!this.loaded.hasValue()) return;
+      const { unsent, node, document } = this.loaded.value();
+      unsent.keep(node, document);
+    });
+    const host = inject<ElementRef<HTMLElement>>(ElementRef).nativeElement;
+    afterRenderEffect(() => this.form() && untracked(() => host.querySelector('input')?.focus()));
+  }
+
+  protected pathOf({ question }: Asked): Path {
+    const { prepared, document } = this.loaded.value()!;
+    return placeOf(question.path ?? question['entry-of']!, prepared.parent, document.draft().text);
+  }
+
+  private async submit(): Promise<[]> {
+    const { prepared, document, unsent } = this.loaded.value()!;
+    await this.attempt.run(async () => {
+      const { entry, mistakes, violations } = await this.guides.add(prepared, document.draft().text);
+      this.violations.set(violations);
+      this.refused.set(mistakes);
+      this.focus(mistakes[0]?.key);
+      if (!entry) return;
+      unsent.forget();
+      this.done.emit(entry);
+    });
+    return [];
+  }
+
+  protected told({ field }: Asked): string[] {
+    return this.refused()
+      .filter(({ key }) => key === field.key)
+      .map(({ message }) => message);
+  }
+
+  private focus(key?: string): void {
+    if (key) this.form()?.text[key]().focusBoundControl();
+  }
+
+  protected cancel(): void {
+    this.loaded.value()?.unsent.forget();
+    this.cancelled.emit();
+  }
+}

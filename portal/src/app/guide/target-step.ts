@@ -1,0 +1,90 @@
+import { afterNextRender, Component, computed, inject, input, signal } from '@angular/core';
+import { form, FormField, FormRoot, pattern, required } from '@angular/forms/signals';
+import { ModelId } from '../api/schemas';
+import { SYSTEM, TARGET_NAME, TARGETS } from '../api/targets';
+import { Basket } from '../basket/basket';
+import { inSentence } from '../model/names';
+import { entryOf, formatPath } from '../model/path';
+import { Attempt } from '../ui/attempt';
+import { ProblemNote } from '../ui/problem-note';
+
+/** The first step of a setup: the target itself. */
+@Component({
+  selector: 'tt-target-step',
+  imports: [FormField, FormRoot, ProblemNote],
+  template: `
+    <h2>Name your {{ one() }}</h2>
+    <p class="soft">Nothing takes effect before you commit at the end.</p>
+    <form [formRoot]="target">
+      <div class="card">
+        <label for="name">Name of the {{ one() }}</label>
+        <input id="name" class="input" autocomplete="off" autocapitalize="none" spellcheck="false" [formField]="target.name" />
+        @if (target.name().touched() && (isSent() || target.name().dirty())) {
+          @for (error of target.name().errors(); track $index) {
+            <p class="wrong" role="alert">{{ error.message }}</p>
+          }
+        }
+        <p class="soft small">Small letters, digits, dots and hyphens, such as acme. Programs use it too, and it stays.</p>
+      </div>
+      @if (attempt.failure(); as error) {
+        <tt-problem [error]="error" />
+      }
+      <button class="button main" [disabled]="target().submitting()" (click)="isSent.set(true)">Next</button>
+    </form>
+  `,
+  styles: `
+    h2 {
+      font-size: 18px;
+    }
+    form {
+      display: grid;
+      gap: 14px;
+      margin-top: 14px;
+    }
+    .card {
+      display: grid;
+      gap: 4px;
+    }
+    label {
+      font-weight: 550;
+    }
+    input {
+      max-width: 400px;
+    }
+    button {
+      justify-self: end;
+    }
+  `,
+})
+export class TargetStep {
+  private readonly basket = inject(Basket);
+  readonly model = input.required<ModelId>();
+  /** What a target of the model is called. */
+  readonly kind = input.required<string>();
+  readonly adapter = input<string>();
+
+  protected readonly one = computed(() => inSentence(this.kind()));
+  protected readonly attempt = new Attempt();
+  /** The field has the focus from the start: leaving it empty is no mistake yet. */
+  protected readonly isSent = signal(false);
+  protected readonly target = form(
+    signal({ name: '' }),
+    path => {
+      required(path.name, { message: 'Give it a name.' });
+      pattern(path.name, TARGET_NAME.pattern, { message: TARGET_NAME.rule });
+    },
+    { submission: { action: field => this.add(field().value().name) } },
+  );
+
+  constructor() {
+    afterNextRender(() => this.target.name().focusBoundControl());
+  }
+
+  private async add(name: string): Promise<void> {
+    const [{ model, version }, adapter] = [this.model(), this.adapter()];
+    const value = { model, version, ...(adapter ? { connection: { adapter } } : {}) };
+    await this.attempt.run(() =>
+      this.basket.add([{ operation: 'create', target: SYSTEM, path: formatPath(entryOf(TARGETS, ['name'], { name })), value }]),
+    );
+  }
+}

@@ -1,0 +1,51 @@
+import type { Edit } from '../api/change-sets';
+import { linesOf } from './lines';
+import { pluralOf, titleOf } from './names';
+import { Named } from './objects';
+import { Schema } from './schema';
+
+/** A long difference, as somebody reads it: filtered, and in groups. */
+
+export type EditKind = 'added' | 'changed' | 'deleted';
+
+export interface Row extends Named {
+  edit: Edit;
+  /** Of the object. */
+  objectSchema?: Schema;
+}
+
+export interface RowGroup {
+  /** Where its objects are, and what they are. */
+  name: string;
+  rows: Row[];
+  summary: string;
+}
+
+export const EDIT_KINDS: EditKind[] = ['added', 'changed', 'deleted'];
+
+export function kindOf({ before, after }: Edit): EditKind {
+  return before === undefined ? 'added' : after === undefined ? 'deleted' : 'changed';
+}
+
+/** All that a row shows, in lower case. */
+export function textOf({ above, name, leaf, edit, schema }: Row): string {
+  const lines = [edit.before, edit.after].flatMap(value => linesOf(value, schema));
+  return [above + name, leaf, ...lines.map(line => `${line.name} ${line.text}`)].join('\n').toLowerCase();
+}
+
+/** The rows of each list together. */
+export function groupsOf(rows: Row[]): RowGroup[] {
+  const groups = Map.groupBy(
+    rows,
+    ({ above, object, objectSchema }) => above + (object.length ? listName(object.at(-1)!, objectSchema) : 'Settings'),
+  );
+  return [...groups].map(([name, members]) => {
+    const kinds = Map.groupBy(members, row => kindOf(row.edit));
+    const summary = EDIT_KINDS.filter(kind => kinds.has(kind)).map(kind => `${kinds.get(kind)!.length} ${kind}`);
+    return { name, rows: members, summary: summary.join(', ') };
+  });
+}
+
+function listName({ name, keys }: Named['object'][number], schema?: Schema): string {
+  return Object.keys(keys).length ? pluralOf(name, schema) : titleOf(name);
+}

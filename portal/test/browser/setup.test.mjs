@@ -1,0 +1,161 @@
+// From an empty server to a device that a mobile core has, without the docs.
+import assert from 'node:assert/strict';
+import { after, afterEach, before, it } from 'node:test';
+import { look } from './accessibility.mjs';
+import { Backend } from './backend.mjs';
+import { Portal } from './server.mjs';
+
+const CLICKS_MAX = 30;
+let portal, core;
+
+before(async () => ([portal, core] = await Promise.all([Portal.another(''), Backend.core()])), { timeout: 180_000 });
+afterEach(() => portal.leave());
+after(() => Promise.all([portal?.stop(), core?.stop()]));
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+const step = (page, name) => page.getByRole('heading', { name }).waitFor();
+const atCore = async path => (await fetch(`${core.at}/v1/${path}`)).text();
+
+/** With the mouse alone: each field costs a click. */
+async function answer(page, answers) {
+  for (const [label, text] of Object.entries(answers)) {
+    await page.getByLabel(new RegExp(`^\\s*${label}`)).click();
+    await page.keyboard.insertText(text);
+  }
+}
+
+async function signIn(page, name, password) {
+  await answer(page, { Name: name, Password: password });
+  await press(page, 'Sign in');
+}
+
+async function commit(page) {
+  await page.getByText('all rules hold').waitFor();
+  await press(page, 'Commit');
+  await page.getByText('applied everywhere').waitFor();
+}
+
+it(`leads from an empty server to a device at the core in ${CLICKS_MAX} clicks`, async test => {
+  const context = await portal.newContext();
+  let clicks = 0;
+  await context.exposeFunction('clicked', () => clicks++);
+  await context.addInitScript(() => addEventListener('pointerdown', () => globalThis.clicked(), true));
+  const page = await portal.show('', context);
+  await signIn(page, 'admin', portal.password);
+
+  await step(page, 'Name your enterprise');
+  await look(portal, page, 'the first page');
+  await answer(page, { 'Name of the enterprise': 'acme' });
+  await press(page, 'Next');
+
+  await step(page, 'Set up a site');
+  await answer(page, { 'Name of the site': 'berlin', 'Address of the core': core.at, 'Country code': '208' });
+  await page.reload(); // the step and its answers stay
+  await answer(page, { 'Network code': '93', 'Address of the base station': '10.1.0.11' });
+  await look(portal, page, 'the setup of a site');
+  await press(page, 'Next');
+
+  await step(page, 'Set up a slice');
+  await answer(page, { 'Name of the slice': 'office', 'Address of the user plane': 'upf.example.org' });
+  await look(portal, page, 'the setup of a slice');
+  await press(page, 'Next');
+
+  await step(page, 'Connect a device');
+  await answer(page, { 'Name of the device': 'camera-1', IMSI: '208930100000001' });
+  await look(portal, page, 'the setup of a device');
+  await press(page, 'Review');
+  await page.getByText('all rules hold').waitFor();
+  await page.getByText('100 Mbit/s').waitFor();
+  await look(portal, page, 'the review of a setup');
+  await commit(page);
+
+  assert.match(await atCore('device-group/office-devices'), /208930100000001/);
+  assert.match(await atCore('network-slice/office'), /office-devices/);
+  test.diagnostic(`${clicks} clicks, with those to sign in`);
+  assert.ok(clicks >= 15 && clicks <= CLICKS_MAX, `${clicks} clicks`);
+});
+
+it("lets an enterprise's administrator begin a slice from a template, and connect a device in a new group", async () => {
+  const { password } = await portal.request('POST', '/api/v1/users', { name: 'erna', groups: ['enterprise-administrator@acme'] });
+  const template = { 'display-name': 'For video', sst: '2', sd: '00000a', 'default-behavior': 'DENY-ALL', mbr: { uplink: '200000000' } };
+  await portal.request('PUT', '/api/v1/targets/acme/data?path=/template[template-id=video]', template);
+  const page = await portal.open('targets/acme/new?path=/site[site-id=berlin]/slice');
+  await signIn(page, 'erna', password);
+
+  await page.getByLabel('Slice ID').fill('video');
+  await page.getByRole('combobox', { name: 'Begin from a template' }).click();
+  await page.getByRole('option', { name: 'For video' }).click();
+  await page.getByText('Took 4 values from video').waitFor();
+  await page.getByRole('combobox', { name: 'User plane' }).click();
+  await page.getByRole('option', { name: 'office' }).click();
+  await look(portal, page, 'a slice from a template');
+  await press(page, 'Add to changes');
+  await page.getByText('200 Mbit/s').waitFor();
+
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Devices' }).click();
+  await page.getByRole('link', { name: 'Connect a device' }).click();
+  await answer(page, { 'Name of the device': 'camera-1', IMSI: '208930100000001' });
+  await page.getByRole('combobox', { name: 'Device group' }).fill('cameras');
+  await page.getByRole('option', { name: 'New device group' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox', { name: 'Slice' }).click();
+  await page.getByRole('option', { name: 'video' }).click();
+  await look(portal, page, 'a new group');
+  await press(dialog, 'Add and choose');
+  await dialog.waitFor({ state: 'detached' });
+
+  await press(page, 'Add to changes');
+  await page.getByText('camera-1 exists already').waitFor();
+  await page.getByLabel('Name of the device').fill('camera-2');
+  await press(page, 'Add to changes');
+  await page.getByText('has the same IMSI').waitFor();
+  await page.getByLabel('IMSI').fill('208930100000002');
+  await press(page, 'Add to changes');
+  await page.getByText('changed by you, not committed').waitFor();
+  await page.getByRole('link', { name: /^Changes/ }).click();
+  await page.getByText('all rules hold').waitFor();
+  await press(page, 'Commit');
+  await page
+    .getByText(/^applied/)
+    .first()
+    .waitFor();
+
+  assert.match(await atCore('device-group/cameras'), /208930100000002/);
+  const slice = await portal.request(
+    'GET',
+    '/api/v1/targets/acme/data?content=config&defaults=false&path=/site[site-id=berlin]/slice[slice-id=video]',
+  );
+  const { sst, sd, mbr } = template;
+  assert.deepEqual(slice, {
+    'slice-id': 'video',
+    sst,
+    sd,
+    mbr,
+    'default-behavior': 'DENY-ALL',
+    upf: 'office',
+    'device-group': [{ 'device-group': 'cameras' }],
+  });
+});
+
+it('offers the same steps on the page of an empty enterprise, and names the answer that breaks a rule', async () => {
+  await portal.request('POST', '/api/v1/targets', { name: 'other', model: 'aether', version: '2.1.0' });
+  const page = await portal.signedIn('targets/other');
+  await page.getByRole('link', { name: 'Set up other' }).waitFor();
+  await look(portal, page, 'an empty enterprise');
+  await page.getByRole('link', { name: 'Set up other' }).click();
+  await answer(page, {
+    'Name of the site': 'reno',
+    'Address of the core': 'webui:5000',
+    'Country code': '315',
+    'Network code': '010',
+    'Address of the base station': 'gnb',
+  });
+  await press(page, 'Next');
+  await page.getByText('Write a URL that begins with').waitFor();
+  await page.getByLabel('Address of the core').fill('http://webui:5000/config');
+  await press(page, 'Next');
+  await page.locator('tt-field-row', { hasText: 'Form of an IMSI' }).getByText('as many N as mnc').waitFor();
+  await page.getByLabel('Network code').fill('01');
+  await press(page, 'Next');
+  await step(page, 'Set up a slice');
+});
