@@ -49,6 +49,12 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--credentials", paramLabel = "FOLDER", description = "the server's credentials for the device")
     private String credentials = "";
 
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "how it wants its gNMI: ios-xe, ios-xr, sr-linux or sonic")
+    private String profile = "";
+
     @Option(names = "--no-tls", description = "the device does not speak TLS")
     private boolean plain;
 
@@ -106,6 +112,9 @@ public final class ImportCommand implements Callable<Integer> {
         }
         if (plain) {
             connection.put("tls", false);
+        }
+        if (!profile.isEmpty()) {
+            connection.put("profile", profile);
         }
         if (!credentials.isEmpty()) {
             connection.put("credentials", credentials);

@@ -40,6 +40,7 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.Canonicalization;
 import dev.trimtab.core.transaction.TransactionService;
@@ -125,7 +126,11 @@ final class Services implements AutoCloseable {
                 adapters,
                 config.adapters(),
                 new AdapterHost.Services(models, targets, store, store.generation(), config.credentials())));
-        var connector = new GnmiConnector(config.credentials(), config.limits().messageBytesMax(), host);
+        var connector = new GnmiConnector(
+                config.credentials(),
+                config.limits().messageBytesMax(),
+                host,
+                target -> targets.find(target).map(TargetView::model));
         var southbound = new Southbound(
                 store, targets, connector, clock, node.name(), config.limits().reportedLeavesMax());
         standby.handOver(southbound);

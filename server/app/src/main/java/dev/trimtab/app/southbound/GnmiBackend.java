@@ -1,10 +1,7 @@
 package dev.trimtab.app.southbound;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.trimtab.app.trace.Applying;
-import dev.trimtab.codec.GnmiPaths;
-import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
@@ -13,18 +10,16 @@ import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Inspection;
 import dev.trimtab.core.southbound.backend.ReportListener;
+import dev.trimtab.core.southbound.state.Observation;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
-import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
-import dev.trimtab.proto.gnmi.Notification;
-import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
-import dev.trimtab.proto.gnmi.TypedValue;
-import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
@@ -39,6 +34,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -62,19 +58,23 @@ final class GnmiBackend implements Backend {
 
     private final TargetId target;
     private final GnmiConnection connection;
+    private final DeviceValues values;
+    private final DeviceReader reader;
     private final Duration timeout;
     private final long messageBytesMax;
     private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
     private volatile boolean inspects;
-    private @Nullable Capabilities capabilities;
+    private volatile @Nullable Capabilities capabilities;
 
     /** What the backend said in one session: its modules, or why it does not tell them. */
     private record Capabilities(
             long session, List<Module> modules, @Nullable String refusal) {}
 
-    GnmiBackend(TargetId target, GnmiConnection connection, ConnectionSettings settings) {
-        this.target = target;
+    GnmiBackend(DevicePaths paths, GnmiConnection connection, ConnectionSettings settings) {
+        this.target = paths.target();
+        this.values = new DeviceValues(paths);
+        this.reader = new DeviceReader(connection, values, settings.requestTimeout());
         this.connection = connection;
         this.timeout = settings.requestTimeout();
         this.messageBytesMax = settings.messages().bytesMax();
@@ -163,21 +163,13 @@ final class GnmiBackend implements Backend {
                 + " connection/message-bytes-max and connection/send-in-parts");
     }
 
-    private static SetRequest.Builder operations(BackendChange change) {
-        SetRequest.Builder request = SetRequest.newBuilder();
-        change.deletes().forEach(path -> request.addDelete(GnmiPaths.encode(path)));
-        change.replacements().forEach(one -> request.addReplace(value(one.path(), one.json())));
-        change.updates().forEach(one -> request.addUpdate(value(one.path(), one.json())));
-        return request;
-    }
-
     private SetRequest request(BackendChange change, boolean withTerm) {
-        SetRequest.Builder request =
-                operations(change).setPrefix(Path.newBuilder().setTarget(target.value()));
+        SetRequest.Builder request = values.operations(change);
+        values.paths().prefix().ifPresent(request::setPrefix);
         BackendChange.Reminder reminder = change.reminder();
         if (reminder != null) {
             Reminder.Builder message = Reminder.newBuilder().setDifference(reminder.isDifference());
-            reminder.earlier().forEach(back -> message.addEarlier(operations(back)));
+            reminder.earlier().forEach(back -> message.addEarlier(values.operations(back)));
             request.addExtension(SetExtension.of(message.build()));
         }
         BackendChange.Origin origin = change.origin();
@@ -200,34 +192,19 @@ final class GnmiBackend implements Backend {
         return request.build();
     }
 
-    /** Some devices find nothing where the origin is left out, though that means the same. */
-    private List<Notification> subscribe(Path prefix, Path at) {
-        List<Notification> told = SubscribeOnce.ask(connection.channel(), prefix, at, timeout);
-        Path named = prefix.toBuilder().setOrigin(GnmiPrefix.NATIVE_ORIGIN).build();
-        return told.isEmpty() ? SubscribeOnce.ask(connection.channel(), named, at, timeout) : told;
-    }
-
-    private static Update.Builder value(dev.trimtab.model.Path path, byte[] json) {
-        return Update.newBuilder()
-                .setPath(GnmiPaths.encode(path))
-                .setVal(TypedValue.newBuilder().setJsonIetfVal(ByteString.copyFrom(json)));
-    }
-
     @Override
-    public List<Reading> read(dev.trimtab.model.Path at) throws BackendRefusedException, BackendUnavailableException {
+    public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
         return read(at, GetRequest.DataType.CONFIG);
     }
 
     @Override
-    public List<Reading> readState(dev.trimtab.model.Path at)
-            throws BackendRefusedException, BackendUnavailableException {
+    public List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
         return read(at, GetRequest.DataType.STATE);
     }
 
     @Override
     public void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {
-        var change = new BackendChange(
-                term, deletes ? List.of(dev.trimtab.model.Path.ROOT) : List.of(), List.of(), List.of());
+        var change = new BackendChange(term, deletes ? List.of(Path.ROOT) : List.of(), List.of(), List.of());
         try {
             call(request(change, true).toBuilder()
                     .addExtension(SetExtension.of(Release.getDefaultInstance()))
@@ -237,36 +214,32 @@ final class GnmiBackend implements Backend {
         }
     }
 
-    private List<Reading> read(dev.trimtab.model.Path at, GetRequest.DataType type)
+    private List<Reading> read(Path at, GetRequest.DataType type)
             throws BackendRefusedException, BackendUnavailableException {
+        List<Reading> readings = new ArrayList<>();
+        if (values.paths().isMissing(at)) {
+            tryModules();
+        }
+        for (var part : values.paths().parts(at, node -> node.config() && hasModuleOf(node))) {
+            readings.addAll(reader.read(part, type));
+        }
+        return readings;
+    }
+
+    private void tryModules() throws BackendUnavailableException {
         try {
-            return Readings.of(get(at, type));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                return List.of();
-            }
-            throw translated(e);
+            modules();
+        } catch (BackendRefusedException _) {
+            // A device without Capabilities is asked for everything.
         }
     }
 
-    private List<Notification> get(dev.trimtab.model.Path at, GetRequest.DataType type) {
-        Path prefix = Path.newBuilder().setTarget(target.value()).build();
-        try {
-            return gNMIGrpc.newBlockingStub(connection.channel())
-                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .get(GetRequest.newBuilder()
-                            .setPrefix(prefix)
-                            .addPath(GnmiPaths.encode(at))
-                            .setType(type)
-                            .setEncoding(Encoding.JSON_IETF)
-                            .build())
-                    .getNotificationList();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return subscribe(prefix, GnmiPaths.encode(at)); // some devices have no Get
-        }
+    /** Also true while the device has not told its modules. */
+    private boolean hasModuleOf(SchemaNode node) {
+        Capabilities known = capabilities;
+        return known == null
+                || known.modules().isEmpty()
+                || known.modules().stream().anyMatch(module -> module.name().equals(node.module()));
     }
 
     @Override
@@ -339,8 +312,11 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
-    public void follow(dev.trimtab.model.Path path, ReportListener follower) {
-        connection.report(channel -> new Reports(target, path, follower).begin(channel));
+    public void follow(Path path, ReportListener follower) {
+        var parts = values.paths().parts(path, node -> Observation.hasState(node) && hasModuleOf(node));
+        if (!parts.isEmpty()) {
+            connection.report(channel -> new Reports(values, path, parts, follower).begin(channel));
+        }
     }
 
     private static boolean isRepeated(@Nullable Metadata trailers) {

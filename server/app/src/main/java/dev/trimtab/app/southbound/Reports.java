@@ -3,14 +3,12 @@ package dev.trimtab.app.southbound;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.codec.CodecException;
-import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.ReportListener;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.Notification;
-import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.Subscription;
@@ -21,7 +19,6 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,41 +35,46 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
     private static final Set<Status.Code> FOR_GOOD = Set.of(Status.Code.UNIMPLEMENTED, Status.Code.INVALID_ARGUMENT);
 
     private final TargetId target;
-    private final dev.trimtab.model.Path path;
+    private final DeviceValues values;
+    private final Path path;
+    private final List<Path> parts;
     private final ReportListener follower;
-    private final String origin;
+    private final boolean namesOrigin;
     private @Nullable Channel channel;
     private @Nullable ClientCallStreamObserver<SubscribeRequest> request;
     private boolean hasTold;
     private boolean replaced;
 
-    Reports(TargetId target, dev.trimtab.model.Path path, ReportListener follower) {
-        this(target, path, follower, "");
+    /** @param parts what to ask for in the place of {@code path} */
+    Reports(DeviceValues values, Path path, List<Path> parts, ReportListener follower) {
+        this(values, path, parts, follower, false);
     }
 
-    private Reports(TargetId target, dev.trimtab.model.Path path, ReportListener follower, String origin) {
-        this.target = target;
+    private Reports(DeviceValues values, Path path, List<Path> parts, ReportListener follower, boolean namesOrigin) {
+        this.values = values;
+        this.target = values.paths().target();
         this.path = path;
+        this.parts = parts;
         this.follower = follower;
-        this.origin = origin;
+        this.namesOrigin = namesOrigin;
     }
 
     void begin(Channel on) {
         channel = on;
-        var subscription = Subscription.newBuilder()
-                .setPath(GnmiPaths.encode(path))
-                .setMode(path.isRoot() ? SubscriptionMode.TARGET_DEFINED : SubscriptionMode.ON_CHANGE);
+        DevicePaths paths = values.paths();
+        var list = SubscriptionList.newBuilder()
+                .setMode(SubscriptionList.Mode.STREAM)
+                .setEncoding(paths.encoding());
+        paths.prefix().ifPresent(list::setPrefix);
+        if (namesOrigin) {
+            list.getPrefixBuilder().setOrigin(GnmiPrefix.NATIVE_ORIGIN);
+        }
+        parts.forEach(part -> list.addSubscription(Subscription.newBuilder()
+                .setPath(paths.encode(part))
+                .setMode(path.isRoot() ? SubscriptionMode.TARGET_DEFINED : SubscriptionMode.ON_CHANGE)));
         gNMIGrpc.newStub(on)
                 .subscribe(this)
-                .onNext(SubscribeRequest.newBuilder()
-                        .setSubscribe(SubscriptionList.newBuilder()
-                                .setPrefix(Path.newBuilder()
-                                        .setTarget(target.value())
-                                        .setOrigin(origin))
-                                .addSubscription(subscription)
-                                .setMode(SubscriptionList.Mode.STREAM)
-                                .setEncoding(Encoding.JSON_IETF))
-                        .build());
+                .onNext(SubscribeRequest.newBuilder().setSubscribe(list).build());
     }
 
     @Override
@@ -86,11 +88,14 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
         if (response.hasUpdate()) {
             hasTold = true;
             tell(response.getUpdate());
-        } else if (response.getSyncResponse() && !hasTold && origin.isEmpty()) {
+        } else if (response.getSyncResponse()
+                && !hasTold
+                && !namesOrigin
+                && values.paths().mayWantOrigin()) {
             // Some devices find nothing where the origin is left out, though that means the same.
             replaced = true;
             requireNonNull(request).cancel("asked again with an origin", null);
-            new Reports(target, path, follower, GnmiPrefix.NATIVE_ORIGIN).begin(requireNonNull(channel));
+            new Reports(values, path, parts, follower, true).begin(requireNonNull(channel));
             return;
         }
         requireNonNull(request).request(1);
@@ -98,12 +103,10 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
 
     private void tell(Notification notification) {
         try {
-            List<dev.trimtab.model.Path> gone = new ArrayList<>();
-            Path prefix = Readings.plain(notification.getPrefix());
-            for (Path deleted : notification.getDeleteList()) {
-                gone.add(GnmiPaths.decode(prefix, Readings.plain(deleted)));
-            }
-            follower.told(gone, Readings.of(List.of(notification)));
+            List<Path> gone = notification.getDeleteList().stream()
+                    .map(deleted -> values.paths().decode(notification.getPrefix(), deleted, path))
+                    .toList();
+            follower.told(gone, values.readings(List.of(notification), path));
         } catch (BackendRefusedException | CodecException e) {
             log.atWarn().addKeyValue("target", target).setCause(e).log("a report is not understood");
         }

@@ -1,11 +1,8 @@
 package dev.trimtab.app.southbound;
 
-import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.Notification;
-import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
-import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.Channel;
@@ -29,23 +26,20 @@ final class SubscribeOnce implements StreamObserver<SubscribeResponse> {
     private SubscribeOnce() {}
 
     /** @throws StatusRuntimeException when the device refuses, or does not end in time */
-    static List<Notification> ask(Channel channel, Path prefix, Path path, Duration timeout) {
+    static List<Notification> ask(Channel channel, SubscriptionList.Builder list, Duration timeout) {
         var answer = new SubscribeOnce();
         StreamObserver<SubscribeRequest> request = gNMIGrpc.newStub(channel)
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .subscribe(answer);
         request.onNext(SubscribeRequest.newBuilder()
-                .setSubscribe(SubscriptionList.newBuilder()
-                        .setPrefix(prefix)
-                        .addSubscription(Subscription.newBuilder().setPath(path))
-                        .setMode(SubscriptionList.Mode.ONCE)
-                        .setEncoding(Encoding.JSON_IETF))
+                .setSubscribe(list.setMode(SubscriptionList.Mode.ONCE))
                 .build());
-        request.onCompleted();
         try {
             return answer.all.join();
         } catch (CompletionException e) {
             throw Status.fromThrowable(e.getCause()).asRuntimeException();
+        } finally {
+            request.onCompleted(); // not before the answer: SONiC takes it for the end of the subscription
         }
     }
 

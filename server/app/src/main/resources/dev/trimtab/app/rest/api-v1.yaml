@@ -2356,6 +2356,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
       responses:
         <<: *change
         '201': {$ref: '#/components/responses/Created'}

@@ -140,6 +140,22 @@ class SynchronousSetTest {
     }
 
     @Test
+    void refusalUndoesAPendingCommitAndUnlocksItsTarget() {
+        client.update(target, "/box/name", "\"a\"");
+        backend.refusal = "no such radio";
+        var request = setRequest(target)
+                .addUpdate(json("/box/name", "\"b\""))
+                .addExtension(SetExtension.of(
+                        SetOptions.newBuilder().setUndoIfRefused(true).build()));
+        request.addExtensionBuilder().getCommitBuilder().setId("c").getCommitBuilder();
+
+        assertThat(refused(Code.ABORTED, client, target, () -> client.set(request.build())))
+                .contains("has undone it");
+
+        client.update(target, "/box/name", "\"c\"");
+    }
+
+    @Test
     void refusedSetIsUndoneOnRequest() {
         client.update(target, "/box/name", "\"a\"");
         backend.refusal = "no such radio";

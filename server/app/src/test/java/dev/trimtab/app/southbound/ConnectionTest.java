@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -249,6 +250,7 @@ class ConnectionTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED);
-        backend = new GnmiConnector(folder, 1 << 20, NoAdapters.HOST).connect(new TargetId("leaf"), settings, () -> {});
+        backend = new GnmiConnector(folder, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+                .connect(new TargetId("leaf"), settings, () -> {});
     }
 }

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -110,7 +111,7 @@ class GnmiBackendTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED);
-        backend = new GnmiConnector(java.nio.file.Path.of("none"), 1 << 20, NoAdapters.HOST)
+        backend = new GnmiConnector(java.nio.file.Path.of("none"), 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);
     }

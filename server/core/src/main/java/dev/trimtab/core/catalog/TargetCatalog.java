@@ -4,6 +4,7 @@ import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift;
+import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
@@ -134,6 +135,8 @@ public final class TargetCatalog {
         }
         List<String> addresses = new ArrayList<>(all(leaves, "/address"));
         addresses.addAll(all(leaves, "/other-address"));
+        DeviceProfile profile = DeviceProfile.named(leaf(leaves, "/profile"))
+                .with(name -> Optional.ofNullable(optional(leaves, "/" + name)));
         return new ConnectionSettings(
                 addresses,
                 Integer.parseInt(leaf(leaves, "/port")),
@@ -145,9 +148,11 @@ public final class TargetCatalog {
                 requestTimeout,
                 Boolean.parseBoolean(leaf(leaves, "/exclusive")),
                 drift,
-                messages(leaves),
+                new ConnectionSettings.Messages(
+                        profile.messageBytesMax(), Boolean.parseBoolean(leaf(leaves, "/send-in-parts"))),
                 deletes,
-                null);
+                null,
+                profile);
     }
 
     private static Map<String, String> options(Map<Path, List<String>> leaves) {
@@ -160,14 +165,6 @@ public final class TargetCatalog {
             }
         });
         return options;
-    }
-
-    private static ConnectionSettings.Messages messages(Map<Path, List<String>> leaves) {
-        String bytesMax = optional(leaves, "/message-bytes-max");
-        return bytesMax == null
-                ? ConnectionSettings.Messages.UNBOUNDED
-                : new ConnectionSettings.Messages(
-                        Long.parseLong(bytesMax), Boolean.parseBoolean(leaf(leaves, "/send-in-parts")));
     }
 
     private static Duration seconds(Map<Path, List<String>> leaves, String path) {

@@ -2,12 +2,20 @@ package dev.trimtab.core.command;
 
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
 
 /** Refuses a command because one of its targets waits for a commit to be confirmed. The same command may pass later. */
 public final class TargetLockedException extends FailureException {
     private static final long serialVersionUID = 1;
 
-    public TargetLockedException(String message) {
+    private final transient TargetId target;
+
+    public TargetLockedException(TargetId target, String message) {
         super(new Failure.FailedPrecondition(message));
+        this.target = target;
+    }
+
+    public TargetId target() {
+        return target;
     }
 }

@@ -25,7 +25,8 @@ public record ConnectionSettings(
         Drift drift,
         Messages messages,
         boolean deletesOnRemoval,
-        @Nullable Embedded adapter) {
+        @Nullable Embedded adapter,
+        DeviceProfile profile) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
     }
@@ -40,7 +41,18 @@ public record ConnectionSettings(
             boolean exclusive,
             Drift drift,
             Messages messages) {
-        this(addresses, port, security, connectTimeout, requestTimeout, exclusive, drift, messages, false, null);
+        this(
+                addresses,
+                port,
+                security,
+                connectTimeout,
+                requestTimeout,
+                exclusive,
+                drift,
+                messages,
+                false,
+                null,
+                DeviceProfile.STANDARD);
     }
 
     /** Settings for an adapter inside the server. Its name stands in the place of an address. */
@@ -56,7 +68,8 @@ public record ConnectionSettings(
                 drift,
                 Messages.UNBOUNDED,
                 deletesOnRemoval,
-                adapter);
+                adapter,
+                DeviceProfile.STANDARD);
     }
 
     /** An adapter inside the server, with all that it is started with. */

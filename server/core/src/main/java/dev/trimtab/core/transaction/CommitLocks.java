@@ -74,6 +74,7 @@ final class CommitLocks implements WriteCheck {
             boolean isSeen = authorizer.decide(principal, Action.READ, target).allowsAnything()
                     || authorizer.decide(principal, Action.WRITE, target).allowsAnything();
             throw new TargetLockedException(
+                    target,
                     isSeen
                             ? "target " + target + " is locked: commit '" + commit.id() + "' of " + commit.author()
                                     + " waits for confirmation until "

@@ -10,6 +10,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
@@ -136,7 +137,10 @@ public final class ConfirmedCommits {
         } catch (RecordChangedException _) {
             return cancel(principal, id, target);
         } catch (FailureException e) {
-            throw new VisibleFailures(authorizer).of(principal, e);
+            throw e instanceof MistakesException
+                    ? new Failure.FailedPrecondition("commit '" + id + "' cannot be undone: " + problem(principal, e))
+                            .asException()
+                    : e;
         }
     }
 
@@ -245,7 +249,7 @@ public final class ConfirmedCommits {
                         .of(principal, reason)
                         .failure()
                         .message()
-                : "the undo is refused; an administrator sees why";
+                : "the undo is invalid; an administrator sees why";
     }
 
     private void undoOverdue() {

@@ -4,6 +4,7 @@ import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -12,8 +13,10 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.catalog.TargetOperations;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
+import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.pick.PickService;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
@@ -32,6 +35,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangSource;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -162,6 +166,28 @@ class ReferencesBetweenTargetsTest {
         server.service().rollBack(ADMIN, stocked, "", false);
         assertThatThrownBy(() -> server.service().rollBack(ADMIN, cancelled, "", false))
                 .hasMessageContaining("item[name=glue]");
+    }
+
+    @Test
+    void pendingCommitThatCannotBeUndoneKeepsItsLockAndCanStillBeConfirmed() {
+        server.service()
+                .commit(new Command(owner(DEPOT), List.of(update(DEPOT, "/shelf[name=a]/item[name=glue]", "{}")))
+                        .awaiting(new Confirmation("c", Duration.ofNanos(1))));
+        server.commit(order(ROME, 2, "glue"));
+        server.restart();
+        ConfirmedCommits commits = server.service().confirmedCommits();
+
+        try (var _ = new Supervisor().start(commits.timer())) {
+            await().until(() -> !commits.all(ADMIN).getFirst().problem().isEmpty());
+        }
+
+        assertThat(commits.all(ADMIN).getFirst().problem()).contains("is still used by");
+        assertThat(commits.all(owner(DEPOT)).getFirst().problem()).doesNotContain("rome");
+        assertThatThrownBy(() -> commits.cancel(owner(DEPOT), "c", null)).hasMessageNotContaining("rome");
+        assertThatThrownBy(() -> server.commit(update(DEPOT, PEN + "/note", "\"red\"")))
+                .hasMessageContaining("is locked");
+        commits.confirm(owner(DEPOT), "c", null);
+        assertThat(commits.all(ADMIN)).isEmpty();
     }
 
     @Test

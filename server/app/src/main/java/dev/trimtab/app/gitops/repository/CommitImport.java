@@ -21,6 +21,7 @@ import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
@@ -28,6 +29,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -124,9 +126,11 @@ final class CommitImport {
                 return after;
             } catch (MistakesException e) {
                 refused(plan, e.mistakes());
+            } catch (TargetLockedException e) {
+                leaveOut(plan, List.of(e.target()), e.failure());
             } catch (FailureException e) {
                 if (e.failure() instanceof Failure.ApprovalRequired required) {
-                    leaveOut(plan, required);
+                    leaveOut(plan, required.targets(), required);
                     continue;
                 }
                 if (!(e.failure() instanceof Failure.Malformed)) {
@@ -145,12 +149,11 @@ final class CommitImport {
     }
 
     /** They are tried again at each poll. A target that is only removed has no operation of its own. */
-    private void leaveOut(Plan plan, Failure.ApprovalRequired required) {
+    private void leaveOut(Plan plan, Collection<TargetId> waiting, Failure reason) {
         Set<TargetId> writers =
                 plan.operations().stream().map(Operation::target).collect(Collectors.toSet());
-        List<TargetId> named =
-                required.targets().stream().filter(writers::contains).toList();
-        (named.isEmpty() ? writers : named).forEach(target -> fault(target, required.message()));
+        List<TargetId> named = waiting.stream().filter(writers::contains).toList();
+        (named.isEmpty() ? writers : named).forEach(target -> fault(target, reason.message()));
     }
 
     private static String cut(String text, int max) {

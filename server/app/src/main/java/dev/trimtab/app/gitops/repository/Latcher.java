@@ -18,6 +18,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.document.Node;
 import dev.trimtab.engine.failure.FailureException;
@@ -168,7 +169,12 @@ final class Latcher {
     private void observe(Leaf leaf, Position position) {
         BigDecimal value = observer.observed(leaf.policy, leaf.target, leaf.at.path());
         if (value == null && leaf.observed != null) {
-            restore(leaf);
+            try {
+                restore(leaf);
+            } catch (TargetLockedException _) {
+                leaf.due = null;
+                return; // the next round tries again
+            }
         }
         leaf.observed = value;
         leaf.due = null;
@@ -366,3 +372,4 @@ final class Latcher {
                 });
     }
 }
+// imports

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendChange.Replacement;
 import dev.trimtab.core.southbound.backend.BackendChange.Update;
+import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -33,26 +34,40 @@ public final class ChangeParts {
     private final LoadedModel model;
     private final long term;
     private final long bytesMax;
+    private final DeviceProfile profile;
+
+    /** What the profile may add to an element of a path, or around a value. */
+    private final int moduleBytesMax;
+
     private final List<BackendChange> parts = new ArrayList<>();
     private final List<Path> deletes = new ArrayList<>();
     private final List<Replacement> replacements = new ArrayList<>();
     private final List<Update> updates = new ArrayList<>();
     private long bytes;
 
-    private ChangeParts(LoadedModel model, long term, long messageBytesMax) {
+    private ChangeParts(LoadedModel model, long term, long messageBytesMax, DeviceProfile profile) {
+        this.profile = profile;
+        this.moduleBytesMax = profile.lacksRoot()
+                ? 8
+                        + model.modules().stream()
+                                .mapToInt(module -> module.name().length())
+                                .max()
+                                .orElse(0)
+                : 0;
         this.model = model;
         this.term = term;
         this.bytesMax = messageBytesMax - SET_OVERHEAD_BYTES;
     }
 
     /** The change itself if it fits. A single value that is too large gets a part of its own, which the backend will refuse. */
-    public static List<BackendChange> of(BackendChange change, LoadedModel model, long messageBytesMax) {
-        var split = new ChangeParts(model, change.term(), messageBytesMax);
-        if (size(change) <= split.bytesMax) {
+    public static List<BackendChange> of(
+            BackendChange change, LoadedModel model, long messageBytesMax, DeviceProfile profile) {
+        var split = new ChangeParts(model, change.term(), messageBytesMax, profile);
+        if (split.size(change) <= split.bytesMax && !split.writesMissingRoot(change)) {
             return List.of(change);
         }
         change.deletes().forEach(path -> {
-            split.reserve(size(path, 0));
+            split.reserve(split.size(path, 0));
             split.deletes.add(path);
         });
         change.replacements().forEach(split::replace);
@@ -61,7 +76,17 @@ public final class ChangeParts {
         return split.parts;
     }
 
-    private static long size(BackendChange change) {
+    /** A value at a root that the device lacks becomes an operation for each node in it, which takes more room. */
+    private boolean writesMissingRoot(BackendChange change) {
+        return change.replacements().stream().anyMatch(one -> isMissing(one.path()))
+                || change.updates().stream().anyMatch(one -> isMissing(one.path()));
+    }
+
+    private boolean isMissing(Path path) {
+        return path.isRoot() && profile.lacksRoot();
+    }
+
+    private long size(BackendChange change) {
         return change.deletes().stream().mapToLong(path -> size(path, 0)).sum()
                 + change.replacements().stream()
                         .mapToLong(one -> size(one.path(), one.json().length))
@@ -72,11 +97,14 @@ public final class ChangeParts {
     }
 
     /** At least what the operation takes in a message: each name and key of a path has a tag and a length there. */
-    private static long size(Path path, int jsonBytes) {
+    private long size(Path path, int jsonBytes) {
         long fields = path.elements().stream()
                 .mapToLong(element -> 1 + element.keys().size())
                 .sum();
-        return 24 + 8 * fields + path.toString().getBytes(UTF_8).length + jsonBytes;
+        long ofProfile = profile.origin().getBytes(UTF_8).length
+                + (path.elements().size() + 2L) * moduleBytesMax
+                + (profile.wrapsValues() ? path.toString().length() : 0);
+        return 24 + ofProfile + 8 * fields + path.toString().getBytes(UTF_8).length + jsonBytes;
     }
 
     /** A replacement that is too large replaces the node with its own leaves; updates then add the rest. */
@@ -97,7 +125,7 @@ public final class ChangeParts {
     }
 
     private Optional<Match> tooLarge(Path path, byte[] json) {
-        if (size(path, json.length) <= bytesMax) {
+        if (size(path, json.length) <= bytesMax && !isMissing(path)) {
             return Optional.empty();
         }
         Instance at = PathResolver.resolve(model, path);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -108,7 +109,8 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
                 json.path("delete").asBoolean(),
-                null);
+                null,
+                DeviceProfile.STANDARD);
         if (json.has("adapter")) {
             connection = ConnectionSettings.of(
                     JSON.convertValue(json.get("adapter"), Embedded.class).settings(),

@@ -91,7 +91,7 @@ final class ChangePlanner {
     List<BackendChange> parts(BackendChange change, TargetSnapshot intended) throws BackendUnavailableException {
         ConnectionSettings.Messages messages = connection.messages();
         return messages.sendInParts() && !isAdapter()
-                ? ChangeParts.of(change, intended.model(), messages.bytesMax())
+                ? ChangeParts.of(change, intended.model(), messages.bytesMax(), connection.profile())
                 : List.of(change);
     }
 

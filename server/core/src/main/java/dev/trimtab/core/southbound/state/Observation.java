@@ -139,7 +139,8 @@ public final class Observation {
         return differences;
     }
 
-    private static boolean hasState(SchemaNode node) {
+    /** Whether there is state at or below a node. */
+    public static boolean hasState(SchemaNode node) {
         return !node.config() || node.children().stream().anyMatch(Observation::hasState);
     }
 }

@@ -1,0 +1,243 @@
+package dev.trimtab.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.device.SimulatedDevice;
+import dev.trimtab.fixtures.device.Vendor;
+import dev.trimtab.fixtures.device.VendorDevice;
+import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.YangSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each profile against a simulator with the habits of its devices. */
+@Tag("slow")
+class DeviceProfilesTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String PORT = "/ports/port[name=eth0/1]";
+
+    /** An augment, a list at the top, and two modules with the same name at the top. */
+    private static final Map<String, String> MODULES = Map.of(
+            "box", """
+            module box { namespace urn:box; prefix b;
+              container ports { list port { key name; leaf name { type string; } leaf mtu { type uint16; }
+                leaf up { config false; type boolean; } } }
+              container host { leaf name { type string; } }
+              list vlan { key id; leaf id { type uint16; } leaf name { type string; } } }""",
+            "box-extra", """
+            module box-extra { namespace urn:extra; prefix e; import box { prefix b; }
+              augment /b:ports/b:port { container ethernet { leaf speed { type uint32; } } }
+              container host { leaf contact { type string; } } }""");
+
+    @TempDir
+    private static Path folder;
+
+    private static LoadedModel model;
+    private static ServerProcess server;
+    private static Clients clients;
+    private String target = "";
+
+    @BeforeAll
+    static void start() {
+        server = AcmeServer.startEmpty(folder);
+        clients = new Clients(server);
+        List<YangSource> sources = new ArrayList<>();
+        var entry = new ObjectMapper().createObjectNode();
+        MODULES.forEach((name, text) -> {
+            sources.add(new YangSource(name + ".yang", text, true));
+            entry.withArrayProperty("source")
+                    .addObject()
+                    .put("file-name", name + ".yang")
+                    .put("text", text)
+                    .put("implemented", true);
+        });
+        model = LoadedModel.load(new ModelDescription(new ModelId("box", "1.0.0"), "Box", sources));
+        clients.commit("system", "/system/models/model[name=box][version=1.0.0]", entry.toString(), PATIENCE);
+    }
+
+    @AfterAll
+    static void stop() {
+        clients.close();
+        server.close();
+    }
+
+    @AfterEach
+    void removeTarget() {
+        clients.rest("DELETE", "/api/v1/targets/" + target, "", "");
+    }
+
+    private static String profile(Vendor vendor) {
+        return "'profile':'" + vendor.name().toLowerCase(Locale.ROOT).replace('_', '-') + "'";
+    }
+
+    private void connect(int port, String settings) {
+        target = "box" + port;
+        String entry =
+                "{'name':'%s','model':'box','version':'1.0.0','connection':{'address':'127.0.0.1','port':%d,'tls':false,'drift':'report',%s}}"
+                        .formatted(target, port, settings);
+        ok("POST", "/api/v1/targets", entry);
+        await().atMost(PATIENCE)
+                .until(() -> ok("GET", "/api/v1/targets/" + target, "")
+                        .at("/state/connection")
+                        .asText()
+                        .equals("connected"));
+    }
+
+    private static JsonNode ok(String method, String path, String body) {
+        Clients.Answer answer = clients.rest(method, path, body.replace('\'', '"'), "wait=30");
+        assertThat(answer.status()).as("%s", answer.body()).isIn(200, 201, 204);
+        return answer.body();
+    }
+
+    private Clients.Answer change(String operation, String path, String value) {
+        String body = "{'operations':[{'operation':'%s','target':'%s','path':'%s'%s}]}"
+                .formatted(operation, target, path, value.isEmpty() ? "" : ",'value':" + value);
+        return clients.rest("POST", "/api/v1/transactions", body.replace('\'', '"'), "wait=30");
+    }
+
+    private void applied(String operation, String path, String value) {
+        JsonNode answer = change(operation, path, value).body();
+        assertThat(answer.at("/targets/0/status").asText()).as("%s", answer).isEqualTo("applied");
+    }
+
+    private static void configure(SimulatedDevice device, String json) {
+        device.configure(VendorDevice.TARGET, "/", json.replace('\'', '"'));
+    }
+
+    private static String has(SimulatedDevice device) {
+        return device.configuration(VendorDevice.TARGET).orElse("");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void importsChangesAndFindsDrift(Vendor vendor) throws IOException {
+        try (var device = new VendorDevice(vendor, model)) {
+            configure(
+                    device.inside(),
+                    "{'box:host':{'name':'leaf'},'box-extra:host':{'contact':'noc'},'box:vlan':[{'id':1,'name':'default'}]}");
+            connect(device.port(), profile(vendor));
+
+            ok("POST", "/api/v1/targets/" + target + "/import", "");
+            assertThat(clients.get(target, "/")).contains("leaf", "noc", "default");
+
+            applied(
+                    "update",
+                    "/",
+                    "{'ports':{'port':[{'name':'eth0/1','mtu':9000,'ethernet':{'speed':10}}]},'vlan':[{'id':7,'name':'lab'}]}");
+            applied("update", PORT + "/ethernet/speed", "25");
+            applied("delete", "/vlan[id=1]", "");
+            assertThat(has(device.inside()))
+                    .contains("9000", "\"speed\":25", "lab")
+                    .doesNotContain("default");
+
+            assertThat(ok("GET", "/api/v1/targets/" + target + "/drift", "").toString())
+                    .contains("checked")
+                    .doesNotContain("mtu", "vlan");
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'eth0/1','mtu':1400}]}}");
+            assertThat(ok("GET", "/api/v1/targets/" + target + "/drift", "").toString())
+                    .contains("mtu", "1400");
+            await().atMost(PATIENCE).until(() -> !device.followed().isEmpty());
+            assertThat(device.refusals()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deviceRefusesTheStandardProfile(Vendor vendor) throws IOException {
+        try (var device = new VendorDevice(vendor, model)) {
+            connect(device.port(), "'profile':'standard'");
+
+            assertThat(change("update", PORT, "{'mtu':9000}").status()).isEqualTo(502);
+        }
+    }
+
+    @Test
+    void exclusiveDeviceWithoutARootLosesAllThatIsNotConfigured() throws IOException {
+        try (var device = new VendorDevice(Vendor.IOS_XR, model)) {
+            connect(device.port(), profile(Vendor.IOS_XR));
+            applied("update", "/", "{'box:host':{'name':'leaf'},'vlan':[{'id':7,'name':'lab'}]}");
+            configure(device.inside(), "{'box-extra:host':{'contact':'noc'},'box:vlan':[{'id':1,'name':'default'}]}");
+
+            ok("PATCH", "/api/v1/targets/" + target, "{'connection':{'exclusive':true,'drift':'correct'}}");
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(has(device.inside()))
+                            .contains("leaf", "lab")
+                            .doesNotContain("noc", "default"));
+        }
+    }
+
+    /** SONiC has no Get of this type, so it is read with a subscription, which must stay open until it is answered. */
+    @ParameterizedTest
+    @ValueSource(strings = {"config", "subscribe"})
+    void singleSettingsTakeThePlaceOfAProfile(String getType) throws IOException {
+        try (var device = new VendorDevice(Vendor.SONIC, model)) {
+            configure(device.inside(), "{'box:host':{'name':'leaf'}}");
+            connect(
+                    device.port(),
+                    "'target-name':'OC-YANG','module-names':'rfc7951','wrap-values':true,'get-type':'" + getType + "'");
+
+            ok("POST", "/api/v1/targets/" + target + "/import", "");
+
+            assertThat(clients.get(target, "/")).contains("leaf");
+            assertThat(device.refusals())
+                    .allMatch(reason -> getType.equals("config") && reason.contains("unsupported request type"));
+        }
+    }
+
+    @Test
+    void plainJson() throws IOException {
+        try (var device = SimulatedDevice.start(model, 0)) {
+            connect(device.port(), "'target-name':'" + VendorDevice.TARGET + "','encoding':'json'");
+
+            applied("update", PORT, "{'mtu':9000,'ethernet':{'speed':10}}");
+
+            assertThat(has(device)).contains("\"speed\":10");
+            configure(device, "{'box:ports':{'port':[{'name':'eth0/1','mtu':1400}]}}");
+            assertThat(ok("GET", "/api/v1/targets/" + target + "/drift", "").toString())
+                    .contains("1400")
+                    .doesNotContain("speed");
+        }
+    }
+
+    @Test
+    void partsFitAlthoughModulesAndOriginsMakeThemLarger() throws IOException {
+        try (var device = new VendorDevice(Vendor.IOS_XE, model)) {
+            connect(device.port(), profile(Vendor.IOS_XE) + ",'message-bytes-max':4096,'send-in-parts':true");
+            String vlans =
+                    IntStream.range(0, 150).mapToObj(id -> "{'id':" + id + "}").collect(Collectors.joining(","));
+            String ports = IntStream.range(0, 150)
+                    .mapToObj(id -> "{'name':'e" + id + "','ethernet':{'speed':1}}")
+                    .collect(Collectors.joining(","));
+
+            applied("update", "/", "{'vlan':[" + vlans + "]}");
+            applied("update", "/", "{'ports':{'port':[" + ports + "]}}");
+            applied("update", "/", "{'ports':{'port':[" + ports.replace(":1}", ":2}") + "]}}");
+
+            assertThat(has(device.inside())).contains("\"id\":149", "e149").doesNotContain("\"speed\":1");
+        }
+    }
+}
