@@ -31,8 +31,8 @@ export class Approvals {
     return this.http.post(url('/api/v1/approvals/{id}/reject', { id }), { comment });
   }
 
-  commit(id: string): Promise<Committed> {
-    return this.http.post(url('/api/v1/approvals/{id}/commit', { id }));
+  commit(id: string, confirmWithin?: number): Promise<Committed> {
+    return this.http.post(url('/api/v1/approvals/{id}/commit', { id }), undefined, { 'confirm-within': confirmWithin });
   }
 
   async withdraw(id: string): Promise<void> {

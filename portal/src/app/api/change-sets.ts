@@ -46,8 +46,8 @@ export class ChangeSets {
     return this.http.get(url('/api/v1/change-sets/{id}/review', { id }), undefined, signal);
   }
 
-  commit(id: string, comment: string): Promise<Committed> {
-    return this.http.post(url('/api/v1/change-sets/{id}/commit', { id }), comment ? { comment } : {});
+  commit(id: string, comment: string, confirmWithin?: number): Promise<Committed> {
+    return this.http.post(url('/api/v1/change-sets/{id}/commit', { id }), comment ? { comment } : {}, { 'confirm-within': confirmWithin });
   }
 }
 

@@ -68,8 +68,8 @@ export class Basket {
     await this.show(null);
   }
 
-  async commit(comment: string): Promise<Committed> {
-    const result = await this.api.commit(this.current()!, comment);
+  async commit(comment: string, confirmWithin?: number): Promise<Committed> {
+    const result = await this.api.commit(this.current()!, comment, confirmWithin);
     await this.show(null);
     return result;
   }

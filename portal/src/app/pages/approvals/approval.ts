@@ -6,6 +6,7 @@ import { editsOf } from '../../api/transactions';
 import { Basket } from '../../basket/basket';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
+import { ConfirmWithin } from '../../ui/confirm-within';
 import { EditsTable } from '../../ui/edits-table';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
@@ -16,7 +17,7 @@ import { STATUS } from './words';
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
   selector: 'tt-approval',
-  imports: [Ago, EditsTable, Pill, ProblemNote, RouterLink],
+  imports: [Ago, ConfirmWithin, EditsTable, Pill, ProblemNote, RouterLink],
   templateUrl: './approval.html',
   styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; }',
 })
@@ -27,6 +28,7 @@ export class ApprovalPage {
   private readonly session = inject(Session);
   protected readonly words = STATUS;
   protected readonly approvers = approvers;
+  protected readonly confirmWithin = signal<number | undefined>(undefined);
   protected readonly attempt = new Attempt();
   protected readonly comment = signal('');
   readonly id = input.required<string>();
@@ -56,7 +58,7 @@ export class ApprovalPage {
 
   protected commit(): Promise<void> {
     return this.act(async () => {
-      const { transaction } = await this.api.commit(this.id());
+      const { transaction } = await this.api.commit(this.id(), this.confirmWithin());
       await this.router.navigate(transaction ? ['/history', transaction] : ['/approvals']);
     });
   }

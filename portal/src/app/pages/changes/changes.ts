@@ -5,6 +5,7 @@ import { Conflict } from '../../api/problem';
 import { Basket } from '../../basket/basket';
 import { Attempt } from '../../ui/attempt';
 import { CommandCard } from '../../ui/command-card';
+import { ConfirmWithin } from '../../ui/confirm-within';
 import { EditsTable } from '../../ui/edits-table';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
@@ -16,7 +17,7 @@ import { ConflictNote } from './conflict-note';
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [CommandCard, ConflictNote, EditsTable, Empty, Pill, ProblemNote, RouterLink, ViolationNote],
+  imports: [CommandCard, ConfirmWithin, ConflictNote, EditsTable, Empty, Pill, ProblemNote, RouterLink, ViolationNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })
@@ -26,6 +27,7 @@ export class ChangesPage {
   protected readonly basket = inject(Basket);
 
   protected readonly comment = signal('');
+  protected readonly confirmWithin = signal<number | undefined>(undefined);
   protected readonly attempt = new Attempt();
   /** Whether somebody wants to discard everything, until they have said so again. */
   protected readonly isDiscarding = signal(false);
@@ -67,7 +69,7 @@ export class ChangesPage {
 
   protected commit(): Promise<void> {
     return this.run(async () => {
-      const { transaction } = await this.basket.commit(this.comment().trim() || this.summary());
+      const { transaction } = await this.basket.commit(this.comment().trim() || this.summary(), this.confirmWithin());
       await this.router.navigate(transaction ? ['/history', transaction] : ['/']);
     });
   }
