@@ -20,6 +20,9 @@ const DAY_SECONDS = 86_400;
     section {
       margin-bottom: 16px;
     }
+    a {
+      text-decoration: underline;
+    }
     .row {
       flex-wrap: wrap;
     }

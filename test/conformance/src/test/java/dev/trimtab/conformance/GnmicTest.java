@@ -3,6 +3,7 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.proto.v1.TargetRevision;
@@ -296,9 +297,8 @@ class GnmicTest {
         String leaf = trafficClass("past") + "/qci";
         List<String> times = new ArrayList<>();
         for (String qci : List.of("4", "5", "6")) {
-            times.add(set("--update-path", leaf, "--update-value", qci)
-                    .path("timestamp")
-                    .asText());
+            long nanos = set("--update-path", leaf, "--update-value", qci).path("timestamp").asLong();
+times.add(Instant.EPOCH.plusNanos(nanos).toString());
         }
         Program subscribe =
                 gnmic().with("subscribe", "--target", "acme", "--path", leaf, "-e", "proto", "--format", "flat");

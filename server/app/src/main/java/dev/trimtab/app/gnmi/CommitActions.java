@@ -15,13 +15,10 @@ import org.jspecify.annotations.Nullable;
 record CommitActions(ConfirmedCommits commits, InstantSource clock) {
     private static final Duration ROLLBACK_DEFAULT = Duration.ofMinutes(10);
 
-    /** What a Set that begins a confirmed commit asks for. */
+    /** What a Set that begins a confirmed commit asks for. gnmic sends a duration of 0 where it is given none. */
     static Confirmation confirmation(Commit commit) {
-        return new Confirmation(
-                commit.getId(),
-                commit.getCommit().hasRollbackDuration()
-                        ? duration(commit.getCommit().getRollbackDuration())
-                        : ROLLBACK_DEFAULT);
+        Duration within = duration(commit.getCommit().getRollbackDuration());
+        return new Confirmation(commit.getId(), within.isZero() ? ROLLBACK_DEFAULT : within);
     }
 
     /**

@@ -180,11 +180,18 @@ class ConfirmedCommitTest extends GnmiTest {
     @DisplayName("CC-9, CC-12: a commit that fails, or has no proper duration, leaves nothing pending")
     void failedCommitLeavesNothing() {
         refused(Code.INVALID_ARGUMENT, client, target, () -> name("x".repeat(21), begin("c")));
-        for (long millis : new long[] {0, -1000, 86_401_000, Long.MAX_VALUE}) {
+        for (long millis : new long[] {-1000, 86_401_000, Long.MAX_VALUE}) {
             refused(Code.INVALID_ARGUMENT, client, target, () -> name("new", begin("c", millis)));
         }
         refused(Code.INVALID_ARGUMENT, () -> send(begin("c")));
         assertThat(pending()).isEmpty();
+    }
+
+    @Test
+    void durationOfZeroIsTheDefault() {
+        name("new", begin("c", 0));
+
+        assertThat(pending().orElseThrow().deadline()).isAfter(Instant.now().plusSeconds(500));
     }
 
     @Test
@@ -261,3 +268,4 @@ class ConfirmedCommitTest extends GnmiTest {
         }
     }
 }
+// imports

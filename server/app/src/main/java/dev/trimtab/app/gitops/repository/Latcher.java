@@ -372,4 +372,3 @@ final class Latcher {
                 });
     }
 }
-// imports
