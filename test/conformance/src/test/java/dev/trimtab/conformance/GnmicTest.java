@@ -3,7 +3,6 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.proto.v1.TargetRevision;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -297,8 +297,10 @@ class GnmicTest {
         String leaf = trafficClass("past") + "/qci";
         List<String> times = new ArrayList<>();
         for (String qci : List.of("4", "5", "6")) {
-            long nanos = set("--update-path", leaf, "--update-value", qci).path("timestamp").asLong();
-times.add(Instant.EPOCH.plusNanos(nanos).toString());
+            long nanos = set("--update-path", leaf, "--update-value", qci)
+                    .path("timestamp")
+                    .asLong();
+            times.add(Instant.EPOCH.plusNanos(nanos).toString());
         }
         Program subscribe =
                 gnmic().with("subscribe", "--target", "acme", "--path", leaf, "-e", "proto", "--format", "flat");

@@ -268,4 +268,3 @@ class ConfirmedCommitTest extends GnmiTest {
         }
     }
 }
-// imports
