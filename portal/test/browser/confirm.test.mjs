@@ -30,10 +30,14 @@ it('commits for five minutes, extends that, and confirms', async () => {
   await portal.picture(page, 'a commit that is to be confirmed');
   await page.getByRole('button', { name: 'Commit' }).click();
 
-  await note(page).getByText(/undone in [0-5]:\d\d/).waitFor();
+  await note(page)
+    .getByText(/undone in [0-5]:\d\d/)
+    .waitFor();
   assert.deepEqual(await findings(page, width => portal.picture(page, `a pending commit ${width}`)), []);
   await note(page).getByRole('button', { name: '10 more minutes' }).click();
-  await note(page).getByText(/undone in 1\d:\d\d/).waitFor();
+  await note(page)
+    .getByText(/undone in 1\d:\d\d/)
+    .waitFor();
   await note(page).getByRole('button', { name: 'Confirm' }).click();
 
   await note(page).waitFor({ state: 'detached' });

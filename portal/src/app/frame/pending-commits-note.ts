@@ -28,13 +28,21 @@ const DAY_SECONDS = 86_400;
     }
   `,
   template: `
-    @if (attempt.failure(); as error) { <tt-problem [error]="error" /> }
+    @if (attempt.failure(); as error) {
+      <tt-problem [error]="error" />
+    }
     @for (commit of shown(); track commit.id + commit.targets[0]) {
       <section class="card stack" [attr.aria-label]="'Commit ' + commit.id + ' waits for confirmation'">
         <div class="row">
-          <tt-pill [tone]="commit.problem ? 'bad' : 'waiting'">{{ commit.problem ? 'cannot be undone' : 'undone in ' + left(commit) }}</tt-pill>
+          <tt-pill [tone]="commit.problem ? 'bad' : 'waiting'">{{
+            commit.problem ? 'cannot be undone' : 'undone in ' + left(commit)
+          }}</tt-pill>
           <span class="grow">
-            @if (commit.transaction) { <a [routerLink]="['/history', commit.transaction]">Change {{ commit.transaction }}</a> } @else { A commit }
+            @if (commit.transaction) {
+              <a [routerLink]="['/history', commit.transaction]">Change {{ commit.transaction }}</a>
+            } @else {
+              A commit
+            }
             by {{ commit.principal }} waits for confirmation, and locks {{ commit.targets.join(', ') }}.
           </span>
           @if (commit['may-decide']) {
@@ -43,7 +51,9 @@ const DAY_SECONDS = 86_400;
             <button type="button" class="button main" [disabled]="attempt.isBusy()" (click)="confirm(commit)">Confirm</button>
           }
         </div>
-        @if (commit.problem) { <p class="soft">{{ commit.problem }}</p> }
+        @if (commit.problem) {
+          <p class="soft">{{ commit.problem }}</p>
+        }
       </section>
     }
   `,
