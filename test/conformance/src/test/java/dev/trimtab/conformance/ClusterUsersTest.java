@@ -3,6 +3,7 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.client.Change;
 import dev.trimtab.client.TlsFiles;
 import dev.trimtab.client.Trimtab;
@@ -48,16 +49,17 @@ class ClusterUsersTest {
                 var comments = new CopyOnWriteArrayList<String>();
                 Thread watcher = watch(client, comments);
                 propose(client, 4, "before");
-                await().atMost(SETTLED).until(() -> git.subjects().contains("before"));
+                awaitCommit(git, "before");
 
                 cluster.process(leader).kill();
+                git.pull();
                 git.push("second", "followed/traffic-class/blue.yaml", "{traffic-class-id: blue, qci: 7}");
                 cluster.awaitLeader(faulty.others(leader));
                 propose(client, 5, "after");
                 assertThat(python(nodes, token)).isEqualTo("5");
 
                 await().atMost(SETTLED).until(() -> comments.contains("after") && comments.contains("second"));
-                await().atMost(SETTLED).until(() -> git.subjects().contains("after"));
+                awaitCommit(git, "after");
                 watcher.interrupt();
                 assertThat(comments).containsOnlyOnce("before", "after", "second");
                 assertThat(git.subjects()).containsOnlyOnce("before", "after");
@@ -76,9 +78,19 @@ class ClusterUsersTest {
                                          "follow": {"role": "operator"}, "write-back": {},
                                          "authority": [{"name": "live", "target": ["acme"], "path": "/", "owner": "trimtab"}]}]}}""".formatted(git.http());
         faulty.untilAnswered(nodes, clients -> clients.rest("PATCH", "/system/v1.0.x/system/system", system, ""));
+        JsonNode state = faulty.untilAnswered(
+                        nodes, clients -> clients.rest("POST", "/api/v1/repositories/main/sync", "", ""))
+                .path("state");
+        assertThat(state.path("last-error").asText()).isEmpty();
         return faulty.untilAnswered(nodes, clients -> clients.rest("POST", "/api/v1/login", "", ""))
                 .path("token")
                 .asText();
+    }
+
+    private static void awaitCommit(GitRemote git, String subject) {
+        await().atMost(SETTLED)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(git.subjects()).contains(subject));
     }
 
     /** Notes the first line of each transaction's comment. */
