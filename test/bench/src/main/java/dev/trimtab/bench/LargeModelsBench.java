@@ -13,9 +13,11 @@ final class LargeModelsBench {
     private static final String ACME = "/aether/v2.1.x/acme/traffic-class/video";
 
     private final Path folder;
+    private final String quickStart;
 
     LargeModelsBench(Path folder) {
         this.folder = folder.resolve("large-models");
+        this.quickStart = Processes.quickStart(folder.resolve("large-models-cache"));
     }
 
     Row run() {
@@ -48,7 +50,7 @@ final class LargeModelsBench {
     }
 
     private ServerProcess start() {
-        return Processes.server(folder, "-Xmx8g");
+        return Processes.server(folder, "-Xmx8g", quickStart);
     }
 
     /** From the start of the process to the commit of a change. */
