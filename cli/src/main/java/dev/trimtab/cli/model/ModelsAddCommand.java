@@ -12,6 +12,7 @@ import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Parameters;
         description = "Adds a model, which has an API at once.",
         footer = {"", "Example: trimtab models add yang/ --name lamp --version 1.0.0 --implement lamp"})
 final class ModelsAddCommand implements Callable<Integer> {
+    /** A model of a million nodes takes up to minutes. */
+    private static final Duration LOAD_MAX = Duration.ofMinutes(20);
+
     @Mixin
     private final ServerOptions server;
 
@@ -124,7 +128,9 @@ final class ModelsAddCommand implements Callable<Integer> {
             putProcess(process, body.putObject("process"));
         }
         try (ApiClient api = server.connect()) {
-            var request = new ApiRequest("PUT", ResourceUrls.model(name, version)).body(body);
+            var request = new ApiRequest("PUT", ResourceUrls.model(name, version))
+                    .body(body)
+                    .longerBy(LOAD_MAX);
             var answer = api.send(options.apply(request));
             answer.body()
                     .path("warnings")

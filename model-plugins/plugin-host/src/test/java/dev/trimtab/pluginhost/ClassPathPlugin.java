@@ -3,6 +3,7 @@ package dev.trimtab.pluginhost;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.model.XPathExtension;
 import dev.trimtab.model.YangSource;
 import java.util.List;
@@ -19,7 +20,8 @@ public final class ClassPathPlugin implements ModelPlugin {
                     new YangSource("types@2026-01-01.yang", "module types {}", false)),
             Map.of("lamp", Set.of("dimming", "colour"), "types", Set.of()),
             Set.of(XPathExtension.SET_CONTAINS),
-            Set.of("lamp"));
+            Set.of("lamp"),
+            Set.of(Quirk.TYPED_COMPARISONS));
 
     @Override
     public ModelDescription describe() {
