@@ -75,8 +75,10 @@ describe('OpenConfig', { skip }, () => {
       if (!form) break;
       await page.goto(`${portal.url}/portal/targets/openconfig/${form.path === '/' ? 'edit' : `new?path=${form.path}`}`);
       await page.locator('tt-field-row, .folded').first().waitFor();
-      await page.locator('.folded, .more').evaluateAll(sections => sections.forEach(section => section.click()));
-      await page.locator('.folded, .more').first().waitFor({ state: 'detached' });
+      for (const folded of [page.locator('.folded'), page.locator('.more')]) {
+        await folded.evaluateAll(buttons => buttons.forEach(button => button.click()));
+        await folded.first().waitFor({ state: 'detached' });
+      }
       const drawn = new Set(await page.locator('tt-field-row').filter({ has: page.locator('.control :is(input, select, textarea)') }).evaluateAll(rows => rows.map(row => row.querySelector('label').htmlFor)));
       for (const { key, type } of form.leaves) if (drawn.has(`field-${key}`) || drawn.has(`field-${key.replace('config/', '')}`)) missing.delete(type);
       left = others;

@@ -219,6 +219,12 @@ export class NodeForm implements EntryKeeper {
     this.opened.update(opened => ({ ...opened, [key]: isOpen }));
   }
 
+  /** The button is another element afterwards, and gets the focus back. */
+  protected toggle(key: string, isOpen: boolean): void {
+    this.unfold(key, isOpen);
+    afterNextRender(() => this.host.querySelector<HTMLElement>(`[data-fold="${CSS.escape(key)}"]`)?.focus(), { injector: this.injector });
+  }
+
   /** Shows a field, a choice or a section, and puts the cursor there. For a field that is not in the form now, the section around it has to do. */
   protected goTo(key: string): void {
     this.sought.set('');
