@@ -138,7 +138,9 @@ public final class ClientArbitration {
         int roles = 0;
         for (StoredRecord record : store.records(KEYS)) {
             var of = new TargetId(record.key().split("/", 3)[1]);
-            if (targets.find(of).isEmpty() || !isCurrent(record, of)) {
+            boolean exists =
+                    targets.loading().contains(of) || targets.findLoaded(of).isPresent();
+            if (!exists || !isCurrent(record, of)) {
                 store.change(List.of(RecordChange.remove(record)));
             } else if (of.equals(target)) {
                 roles++;

@@ -161,12 +161,30 @@ public final class ConfirmedCommits {
         Stored stored;
         do {
             stored = allowed(principal, verb, id, target);
-            if (isOverdue(stored) && !failed.containsKey(stored.record().version()) && expire(stored)) {
-                throw new Failure.FailedPrecondition("commit '" + id + "' was not confirmed in time, and is undone")
-                        .asException();
+            if (isOverdue(stored)) {
+                requireUndoRefused(stored);
             }
         } while (!store.change(changes.apply(stored)));
         note(principal, verb, stored.commit(), Outcome.DONE);
+    }
+
+    /** An undo that only has to wait, for a model that is being loaded for example, does not make the deadline void. */
+    private void requireUndoRefused(Stored overdue) {
+        if (expire(overdue)) {
+            throw new Failure.FailedPrecondition(
+                            "commit '" + overdue.commit().id() + "' was not confirmed in time, and is undone")
+                    .asException();
+        }
+        FailedUndo last = failed.get(overdue.record().version());
+        if (last == null) {
+            return; // somebody else has decided on it, so the store refuses the caller's change
+        }
+        if (last.reason().failure() instanceof Failure.Unavailable
+                || last.reason().failure() instanceof Failure.OutcomeUnknown) {
+            throw new Failure.Unavailable(
+                            "the undo of commit '" + overdue.commit().id() + "', whose deadline has passed,", RETRY)
+                    .asException();
+        }
     }
 
     private Stored allowed(Principal principal, String verb, String id, @Nullable TargetId target) {

@@ -191,6 +191,22 @@ class ReferencesBetweenTargetsTest {
     }
 
     @Test
+    void overdueCommitCannotBeConfirmedWhileItsTargetIsBeingLoaded() {
+        server.service()
+                .commit(new Command(ADMIN, List.of(update(DEPOT, PEN + "/note", "\"red\"")))
+                        .awaiting(new Confirmation("c", Duration.ofNanos(1))));
+        server.targets().beginLoading(DEPOT);
+
+        assertThatThrownBy(() -> server.service().confirmedCommits().confirm(ADMIN, "c", null))
+                .hasMessageContaining("deadline has passed");
+
+        server.targets().endLoading(DEPOT);
+        server.restart();
+        assertThatThrownBy(() -> server.service().confirmedCommits().confirm(ADMIN, "c", null))
+                .hasMessageContaining("is undone");
+    }
+
+    @Test
     void migrationIsCheckedBothWays() {
         server.commit(TargetOperations.migrate(DEPOT, "1.1.0"));
         assertThatThrownBy(() -> server.commit(TargetOperations.migrate(DEPOT, "2.0.0")))
