@@ -18,6 +18,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.CanonicalTree;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Revision;
@@ -88,9 +89,11 @@ class ExportTest {
                 continue; // it has two cases of one choice
             }
             checked++;
-            TargetSnapshot wanted = snapshot(
-                    served,
-                    draft -> TreeEdits.put(draft, model, Instance.root(model), Judge.decode(model, document.json())));
+            // A server stores addresses and the like in their canonical form.
+            NormalizedNode stored = CanonicalTree.of(model, Judge.decode(model, document.json()))
+                    .root();
+            TargetSnapshot wanted =
+                    snapshot(served, draft -> TreeEdits.put(draft, model, Instance.root(model), stored));
             Map<String, String> export = export(wanted);
             Map<String, FileText> texts = new HashMap<>();
             export.forEach((name, text) -> texts.put(name, FileText.of(text)));
