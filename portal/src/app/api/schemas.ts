@@ -1,4 +1,5 @@
 import { inject, Injectable } from '@angular/core';
+import { withoutModule } from '../model/names';
 import { Path, schemaPath } from '../model/path';
 import { Schema } from '../model/schema';
 import { Http } from './http';
@@ -44,7 +45,7 @@ export class Schemas {
   async withLists(model: ModelId, path: string, values: unknown[]): Promise<Schema> {
     const filled = async (schema: Schema, objects: Record<string, unknown>[]): Promise<Schema> => {
       const members = Object.entries((schema.items ?? schema).properties ?? {}).map(async ([name, member]) => {
-        const inner = objects.flatMap(object => object[name]).filter(isObject);
+        const inner = objects.flatMap(object => Object.entries(object).flatMap(([key, value]) => (key === name || withoutModule(key) === name ? value : []))).filter(isObject);
         if (!inner.length) return [name, member];
         return [name, await filled(member['x-yang-kind'] === 'list' ? await this.get(model, member['x-yang-path']!) : member, inner)];
       });
