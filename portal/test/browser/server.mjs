@@ -109,7 +109,8 @@ export class Portal {
   }
 
   async signedIn(path = 'targets', options = {}) {
-    // Most tests share one context, as the windows of one person do: then the portal is loaded once.
+    // Most tests share one context, as the windows of one person do: then the portal is loaded once. A test of another server closes it.
+    if (!this.browser.contexts().includes(this.known)) this.known = undefined;
     const shared = Object.keys(options).length ? undefined : (this.known ??= await this.newContext());
     const context = shared ?? (await this.newContext(options));
     await context.request.post(`${this.url}/api/v1/login?cookie=true`, { headers: { Authorization: this.authorization() }, failOnStatusCode: true });
