@@ -10,12 +10,16 @@ import dev.trimtab.engine.yang.Effective;
 import dev.trimtab.engine.yang.ParsedSchema;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
+import org.opendaylight.yangtools.yang.model.api.AugmentationSchemaNode;
+import org.opendaylight.yangtools.yang.model.api.AugmentationTarget;
 import org.opendaylight.yangtools.yang.model.api.CaseSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.ChoiceSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.ContainerSchemaNode;
@@ -80,7 +84,6 @@ final class SchemaBuilder {
         List<Found> found = new ArrayList<>();
         collect(container, List.of(), found);
         if (parent.kind() != SchemaNode.Kind.ROOT) {
-            // yangtools applies the augmentations of several modules in another order at each load.
             found.sort(Comparator.comparing(child -> module(child).equals(parent.module()) ? "" : module(child)));
         }
         Map<String, List<String>> owners = found.stream()
@@ -95,18 +98,36 @@ final class SchemaBuilder {
     }
 
     private void collect(DataNodeContainer container, List<ChoiceStep> choices, List<Found> found) {
-        for (DataSchemaNode child : container.getChildNodes()) {
+        for (DataSchemaNode child : inFixedOrder(container, container.getChildNodes())) {
             if (!modules.contains(child.getQName().getModule())) {
                 continue;
             }
             if (child instanceof ChoiceSchemaNode choice) {
-                for (CaseSchemaNode inCase : choice.getCases()) {
+                for (CaseSchemaNode inCase : inFixedOrder(choice, choice.getCases())) {
                     collect(inCase, plus(choices, ChoiceStep.of(choice, inCase)), found);
                 }
             } else {
                 found.add(new Found(child, choices));
             }
         }
+    }
+
+    /** yangtools applies augmentations in another order at each load. Here the name of its first node places each. */
+    private static <T extends DataSchemaNode> Collection<T> inFixedOrder(Object parent, Collection<T> children) {
+        if (!(parent instanceof AugmentationTarget target)
+                || target.getAvailableAugmentations().size() < 2) {
+            return children;
+        }
+        Map<QName, String> places = new HashMap<>();
+        for (AugmentationSchemaNode augmentation : target.getAvailableAugmentations()) {
+            List<QName> names = augmentation.getChildNodes().stream()
+                    .map(DataSchemaNode::getQName)
+                    .toList();
+            names.forEach(name -> places.put(name, names.getFirst().getLocalName()));
+        }
+        return children.stream()
+                .sorted(Comparator.comparing(child -> places.getOrDefault(child.getQName(), "")))
+                .toList();
     }
 
     private static List<ChoiceStep> plus(List<ChoiceStep> choices, ChoiceStep step) {
