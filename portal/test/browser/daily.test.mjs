@@ -54,7 +54,7 @@ describe('selected rows', () => {
     await press(page, 'Set it in 200 entries');
     await page.getByRole('link', { name: 'Changes 201' }).click();
 
-    const devices = page.getByRole('button', { name: /Devices\s+200 added/ });
+    const devices = page.getByRole('button', { name: /Devices\s+200 changed/ });
     await devices.waitFor();
     await page.getByText('99 ms').waitFor();
     assert.equal(await page.locator('tt-edits-table').getByText('Pallet tag').count(), 0);
@@ -67,7 +67,7 @@ describe('selected rows', () => {
     await page.getByText('10 of 201 match').waitFor();
     await page.getByRole('link', { name: 'Device tag-042' }).waitFor();
     await look(portal, page, 'a filtered review');
-    await page.getByLabel('Kind of change').selectOption('changed');
+    await page.getByLabel('Kind of change').selectOption('added');
     await page.getByText('0 of 201 match').waitFor();
     await commit(page);
     assert.equal((await data(`${SITE}/device`)).filter(device => device['display-name'] === 'Pallet tag').length, 200);
@@ -81,6 +81,7 @@ describe('selected rows', () => {
     await page.getByRole('row', { name: 'tag-009' }).getByRole('checkbox').uncheck();
     await press(page, 'Add to device group');
     await page.getByRole('combobox', { name: 'Device group' }).fill('nowhere');
+    await page.getByRole('button', { name: 'Add 9 to it', disabled: false }).waitFor();
     await page.keyboard.press('Enter');
     await page.getByText('There is no device group').waitFor();
     await page.getByRole('combobox', { name: 'Device group' }).fill('cam');

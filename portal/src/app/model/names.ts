@@ -4,7 +4,7 @@ import { Schema } from './schema';
 
 /** Written in capitals by everybody. */
 const CAPITALS = new Set(
-  '4g 5g acl api apn arp as bgp cpu dhcp dn dns dnn dscp gnb gnmi grpc http https iccid id imei imsi ip ipv4 ipv6 isis lacp ldp lldp lte mac mbr mcc mnc mpls mtu nat ntp ospf pci pdb pdu pelr plmn prb qci qos ran sd sim slo snmp ssh sst tac tcp tls ttl udp ue upf uri url vlan vpn vrf'.split(' '),
+  '4g 5g acl api apn arp as bfd bgp cpu dhcp dn dns dnn dscp gnb gnmi grpc http https iccid icmp id imei imsi ip ipv4 ipv6 isis lacp ldp lldp lte mac mbr mcc mnc mpls mtu nat ntp ospf pci pdb pdu pelr plmn prb qci qos ran sd sim slo snmp ssh sst tac tcp tls ttl udp ue upf uri url vlan vpn vrf'.split(' '),
 );
 
 export function isAbbreviation(word: string): boolean {

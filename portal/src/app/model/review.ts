@@ -22,9 +22,11 @@ export interface RowGroup {
 }
 
 export const EDIT_KINDS: EditKind[] = ['added', 'changed', 'deleted'];
+const BY_NAME = new Intl.Collator('en', { numeric: true });
 
-export function kindOf({ before, after }: Edit): EditKind {
-  return before === undefined ? 'added' : after === undefined ? 'deleted' : 'changed';
+/** What becomes of the object: one that gets or loses a value is changed. */
+export function kindOf({ leaf, edit: { before, after } }: Row): EditKind {
+  return leaf ? 'changed' : before === undefined ? 'added' : after === undefined ? 'deleted' : 'changed';
 }
 
 /** All that a row shows, in lower case. */
@@ -33,16 +35,16 @@ export function textOf({ above, name, leaf, edit, schema }: Row): string {
   return [above + name, leaf, ...lines.map(line => `${line.name} ${line.text}`)].join('\n').toLowerCase();
 }
 
-/** The rows of each list together. */
+/** The rows of each list together, by name. */
 export function groupsOf(rows: Row[]): RowGroup[] {
   const groups = Map.groupBy(
     rows,
     ({ above, object, objectSchema }) => above + (object.length ? listName(object.at(-1)!, objectSchema) : 'Settings'),
   );
   return [...groups].map(([name, members]) => {
-    const kinds = Map.groupBy(members, row => kindOf(row.edit));
+    const kinds = Map.groupBy(members, kindOf);
     const summary = EDIT_KINDS.filter(kind => kinds.has(kind)).map(kind => `${kinds.get(kind)!.length} ${kind}`);
-    return { name, rows: members, summary: summary.join(', ') };
+    return { name, rows: members.sort((a, b) => BY_NAME.compare(a.name, b.name)), summary: summary.join(', ') };
   });
 }
 

@@ -50,7 +50,7 @@ export class EditsTable {
   protected readonly matching = computed(() => {
     if (!this.isFiltered()) return this.rows();
     const words = this.text().toLowerCase().split(/\s+/);
-    return this.rows().filter((row, index) => (!this.kind() || kindOf(row.edit) === this.kind()) && words.every(word => this.texts()[index].includes(word)));
+    return this.rows().filter((row, index) => (!this.kind() || kindOf(row) === this.kind()) && words.every(word => this.texts()[index].includes(word)));
   });
   protected readonly groups = computed<RowGroup[]>(() => (this.isLong() ? groupsOf(this.matching()) : [{ name: '', summary: '', rows: this.rows() }]));
   /** What somebody has chosen, by the name of the group. A new filter forgets it, so that its matches are seen. */
