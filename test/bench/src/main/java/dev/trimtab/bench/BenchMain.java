@@ -92,7 +92,7 @@ public final class BenchMain {
             new SliceBench(folder).run(show);
         }
         if (isAsked(names, "cluster.")) {
-            new ClusterBench(folder).run(show);
+            new ClusterBench(folder).run(name -> isAsked(names, name), show);
         }
         if (isAsked(names, "capacity.")) {
             new CapacityBench(folder).run(show);

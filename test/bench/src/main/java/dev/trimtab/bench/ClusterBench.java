@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Three nodes on this machine: their Sets beside three members of etcd, their heap beside a single node's, and how long writes stop when the leader is killed. */
@@ -37,17 +38,23 @@ final class ClusterBench {
         this.folder = folder;
     }
 
-    void run(Consumer<Row> show) {
+    /** The nodes have the cache for quick starts, as every installation does: a new leader runs much of its code for the first time. */
+    void run(Predicate<String> isAsked, Consumer<Row> show) {
+        String cache = Processes.quickStart(folder.resolve("cluster-cache"));
         long single;
-        try (ServerProcess server = Processes.server(folder.resolve("single"))) {
+        try (ServerProcess server = Processes.server(folder.resolve("single"), cache)) {
             fill(server);
             single = server.heapBytes();
         }
-        try (var cluster = new LocalCluster(folder.resolve("cluster"), NODES, _ -> Processes.serverCommand())) {
+        try (var cluster = new LocalCluster(folder.resolve("cluster"), NODES, _ -> Processes.serverCommand(cache))) {
             fill(cluster.process(cluster.create().awaitReady()));
             show.accept(heap(cluster, single));
-            Etcd.start(folder.resolve("etcd-cluster"), NODES).ifPresent(etcd -> compare(cluster, etcd, show));
-            show.accept(failOver(cluster));
+            if (isAsked.test("cluster.set.")) {
+                Etcd.start(folder.resolve("etcd-cluster"), NODES).ifPresent(etcd -> compare(cluster, etcd, show));
+            }
+            if (isAsked.test("cluster.fail-over")) {
+                show.accept(failOver(cluster));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -119,9 +119,11 @@ final class GitBench {
                 1);
     }
 
-    private void writeBack(ServerProcess server, AdminClient rest, Consumer<Row> show) {
-        sync(rest);
-        long heapBefore = server.heapBytes();
+    /** @param lag the most transactions that were committed and not yet written back */
+    private record Round(long count, double rate, long lag) {}
+
+    /** Changes one leaf after the other at the rate, and returns when all is written back. */
+    private Round change(AdminClient rest, String value) {
         var last = new AtomicLong();
         long lag = 0;
         long count = RATE * load.toSeconds();
@@ -132,9 +134,9 @@ final class GitBench {
                             () -> {
                                 for (long i = client; i < count; i += CLIENTS) {
                                     LockSupport.parkNanos(start + i * 1_000_000_000L / RATE - System.nanoTime());
-                                    String answer =
-                                            rest.send("POST", "/api/v1/transactions", """
-            {"operations": [{"operation": "replace", "target": "things", "path": "/thing[leaf0=t%d]/leaf1", "value": "new %d"}]}""".formatted(i % objects, i));
+                                    String answer = rest.send(
+                                            "POST", "/api/v1/transactions", """
+            {"operations": [{"operation": "replace", "target": "things", "path": "/thing[leaf0=t%d]/leaf1", "value": "%s %d"}]}""".formatted(i % objects, value, i));
                                     last.accumulateAndGet(
                                             json(answer).path("transaction").asLong(), Math::max);
                                 }
@@ -154,8 +156,18 @@ final class GitBench {
         }
         double rate = count / ((System.nanoTime() - start) / 1e9);
         require(sync(rest) >= last.get(), "not everything is written");
+        return new Round(count, rate, lag);
+    }
+
+    /** A first round warms the server up, and does not count. */
+    private void writeBack(ServerProcess server, AdminClient rest, Consumer<Row> show) {
+        sync(rest);
+        change(rest, "first");
+        long heapBefore = server.heapBytes();
+        Round round = change(rest, "second");
+        double rate = round.rate();
         String workload = String.format(Locale.ROOT, "%.0f transactions/s, %d files", rate, objects);
-        double seconds = lag / rate;
+        double seconds = round.lag() / rate;
         show.accept(new Row(
                 "git.write-back",
                 workload,
@@ -168,7 +180,7 @@ final class GitBench {
                 seconds <= 10 && rate >= 0.98 * RATE));
         show.accept(row(
                 "git.write-back-heap",
-                "growth in " + count + " transactions",
+                "growth in " + round.count() + " transactions",
                 (server.heapBytes() - heapBefore) / 1e6,
                 "MB",
                 100));
