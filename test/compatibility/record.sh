@@ -3,7 +3,7 @@
 #
 #   test/compatibility/record.sh CHECKOUT
 #
-# Writes src/test/resources/releases/COMMIT/ beside this script. It needs JAVA_HOME, curl and .tools/bin/buf.
+# Writes src/test/resources/releases/COMMIT/ beside this script. It needs JAVA_HOME, curl, openssl and .tools/bin/buf.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 release=$(readlink -f "$1")
@@ -71,6 +71,23 @@ add_records() {
     trimtab service-accounts token ci pipeline
 }
 
+# Since format 3: a copy of the data becomes the one member of a cluster, and is killed while a commit waits for confirmation.
+add_member() {
+    mkdir member
+    cp -r data member/data
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=member -addext subjectAltName=IP:127.0.0.1 \
+        -keyout "$work/member.key" -out "$work/member.crt" 2> /dev/null
+    printf '%s\n' "data = $PWD/member/data" "data-key = $PWD/data.key" 'gnmi-port = 0' 'rest-port = 19080' 'cluster-address = 127.0.0.1:9640' \
+        "cluster-certificate = $work/member.crt" "cluster-key = $work/member.key" "cluster-authorities = $work/member.crt" > "$work/member"
+    "$release/trimtab" up --config "$work/member" > "$work/member.log" 2>&1 &
+    local member=$!
+    await grep 'REST at' "$work/member.log"
+    trimtab cluster init --config "$work/member"
+    await api /api/v1/ready
+    trimtab set --target lab /net/note 'never confirmed' --confirm-within 30s
+    kill -9 "$member"
+}
+
 start_backend
 start_server
 format=$(cut -d ' ' -f 2 data/FORMAT)
@@ -99,6 +116,7 @@ for document in api/v1 aether/v2.0.x aether/v2.1.x system/v1.0.x; do
     [ "$format" = 1 ] || api "/openapi/$document.json" --create-dirs -o "$work/api/openapi/$document.json"
 done
 kill -9 "$server" "$adapter"
+[ "$format" -lt 3 ] || add_member
 rm -rf plugins
 "$JAVA_HOME/bin/jar" -cMf "$out/stored.zip" .
 
@@ -106,5 +124,6 @@ rm -rf plugins
 "$here/commands.sh" "$release/trimtab" > "$out/commands.txt"
 if [ "$format" != 1 ]; then
     cp "$release"/{model-plugins/{model-api,plugin-host},adapters/adapter-kit}/target/trimtab-*[0-9T].jar "$work/api"
+    [ "$format" -lt 3 ] || cp "$release"/client/target/trimtab-*[0-9T].jar "$work/api"
     "$JAVA_HOME/bin/jar" -cMf "$out/api.zip" -C "$work/api" .
 fi

@@ -14,6 +14,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The served OpenAPI documents keep every operation, parameter, response, member and enumerated value of a release. */
 class OpenApiTest {
@@ -24,10 +26,11 @@ class OpenApiTest {
     /** Members whose values programs depend on. Bounds and patterns may grow wider, so only their presence counts. */
     private static final Set<String> NAMES = Set.of("operationId", "$ref", "enum", "type", "in");
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(from = "FORMAT_2")
     @Tag("slow")
-    void nothingIsRemoved(@TempDir Path folder) throws IOException {
-        Path released = Release.FORMAT_2.unpackApi(folder.resolve("released"));
+    void nothingIsRemoved(Release release, @TempDir Path folder) throws IOException {
+        Path released = release.unpackApi(folder.resolve("released"));
         try (ServerProcess server = Release.startToday(folder.resolve("server"));
                 var clients = new Clients(server)) {
             for (String name : DOCUMENTS) {

@@ -3,6 +3,7 @@ package dev.trimtab.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.adapter.kit.AdapterServer;
+import dev.trimtab.client.Trimtab;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.pluginhost.PluginHost;
 import japicmp.cmp.JApiCmpArchive;
@@ -30,16 +31,19 @@ class PublishedClassesTest {
 
     static Stream<Arguments> modules() {
         return Stream.of(
-                Arguments.of("model-api", TargetId.class),
-                Arguments.of("plugin-host", PluginHost.class),
-                Arguments.of("adapter-kit", AdapterServer.class));
+                Arguments.of("model-api", Release.FORMAT_2, TargetId.class),
+                Arguments.of("plugin-host", Release.FORMAT_2, PluginHost.class),
+                Arguments.of("adapter-kit", Release.FORMAT_2, AdapterServer.class),
+                Arguments.of("model-api", Release.FORMAT_3, TargetId.class),
+                Arguments.of("plugin-host", Release.FORMAT_3, PluginHost.class),
+                Arguments.of("adapter-kit", Release.FORMAT_3, AdapterServer.class),
+                Arguments.of("client", Release.FORMAT_3, Trimtab.class));
     }
 
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("modules")
-    void nothingIsRemovedOrChanged(String module, Class<?> member) throws Exception {
-        File released = Release.FORMAT_2
-                .unpackApi(folder)
+    void nothingIsRemovedOrChanged(String module, Release release, Class<?> member) throws Exception {
+        File released = release.unpackApi(folder)
                 .resolve("trimtab-" + module + "-0.1.0-SNAPSHOT.jar")
                 .toFile();
         var options = new JarArchiveComparatorOptions();

@@ -14,7 +14,8 @@ import java.util.zip.ZipInputStream;
 /** A release of which {@code record.sh} has recorded data and interfaces. */
 enum Release {
     FORMAT_1("4dc930ed"),
-    FORMAT_2("e4900efb");
+    FORMAT_2("e4900efb"),
+    FORMAT_3("9d522697");
 
     static final Path HOME = Path.of(System.getProperty("trimtab.home"));
     /** Runs today's server. */

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.start.DataKeyFile;
 import dev.trimtab.core.backup.BackupFile;
 import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.server.ClusterFiles;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
@@ -18,12 +19,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Data folders and backups that earlier releases wrote open whole. Each release was killed after its last change. */
 @Tag("slow")
@@ -96,9 +101,10 @@ class StoredDataTest {
         assertThat(data.toFile().list()).contains("raft", "users.json").doesNotContain("migrating", "format-1");
     }
 
-    @Test
-    void folderOfFormat2Opens() throws IOException {
-        Release.FORMAT_2.unpackStored(folder);
+    @ParameterizedTest
+    @EnumSource(from = "FORMAT_2")
+    void folderOpens(Release release) throws IOException {
+        release.unpackStored(folder);
 
         try (ServerProcess server = Release.startToday(folder);
                 var clients = new Clients(server)) {
@@ -109,9 +115,32 @@ class StoredDataTest {
         assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 3 ");
     }
 
-    @Test
-    void backupOfFormat2IsRestored() throws IOException {
-        Release.FORMAT_2.unpackStored(folder);
+    /** The member was killed while a commit waited for confirmation. Its address is part of the folder. */
+    @ParameterizedTest
+    @EnumSource(from = "FORMAT_3")
+    void folderOfAClusterMemberOpensAndItsPendingCommitIsUndone(Release release) throws IOException {
+        release.unpackStored(folder);
+        Map<String, String> settings =
+                new HashMap<>(ClusterFiles.make(folder.resolve("keys")).settings());
+        settings.put("data", folder.resolve("member/data").toString());
+        settings.put("data-key", folder.resolve("data.key").toString());
+        settings.put("cluster-address", "127.0.0.1:9640");
+
+        try (ServerProcess server = ServerProcess.start(Release.SERVER, folder, settings);
+                var clients = new Clients(server)) {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(
+                                    get(clients, "/api/v1/transactions").toString())
+                            .contains("was not confirmed in time"));
+            assertWhole(server, clients);
+            assertRecordsOfFormat2(clients);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "FORMAT_2")
+    void backupIsRestored(Release release) throws IOException {
+        release.unpackStored(folder);
         Files.move(folder.resolve("data"), folder.resolve("lost"));
 
         new BackupFile(folder.resolve("backup.zip"))
