@@ -5,7 +5,6 @@ import dev.trimtab.app.gitops.authority.Authorities;
 import dev.trimtab.app.gitops.authority.Authority;
 import dev.trimtab.app.gitops.authority.AuthorityCheck;
 import dev.trimtab.app.gitops.authority.Overrides;
-import dev.trimtab.app.gitops.files.Layout;
 import dev.trimtab.app.gitops.files.SealingKeys;
 import dev.trimtab.app.gitops.latch.Observer;
 import dev.trimtab.app.gitops.plan.Exporter;
@@ -271,7 +270,7 @@ public final class GitOps implements AutoCloseable {
     private Place overridden(Principal principal, TargetId target, Path path) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         requireAdministrator(principal, "override Git's authority");
-        if (path.hasWildcard() || Layout.schema(visible.model().root(), path).isEmpty()) {
+        if (path.hasWildcard() || visible.model().root().descendant(path).isEmpty()) {
             throw new Failure.UnknownNode(
                             path, "the model has no node " + path + "; leave out the keys to name all entries")
                     .asException();

@@ -64,11 +64,7 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
 
     /** The node of the model at a path; empty if it has none. */
     Optional<SchemaNode> schema(Path path) {
-        Optional<SchemaNode> node = model.get().map(LoadedModel::root);
-        for (PathElement element : path.elements()) {
-            node = node.map(parent -> parent.child(element.name()));
-        }
-        return node;
+        return model.get().flatMap(loaded -> loaded.root().descendant(path));
     }
 
     dev.trimtab.proto.gnmi.Path encode(Path path) {

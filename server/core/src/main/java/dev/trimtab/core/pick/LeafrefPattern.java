@@ -83,10 +83,7 @@ final class LeafrefPattern {
 
     /** By its module too: siblings of several modules may have the same name. */
     private @Nullable SchemaNode child(Path above, AbstractQName name) {
-        SchemaNode parent = visible.model().root();
-        for (PathElement element : above.elements()) {
-            parent = parent == null ? null : parent.child(element.name());
-        }
+        SchemaNode parent = visible.model().root().descendant(above).orElse(null);
         if (parent == null) {
             return null;
         }

@@ -188,6 +188,15 @@ public final class SchemaNode {
         return child;
     }
 
+    /** The node at a path below this one, whatever its keys; empty if there is none. */
+    public Optional<SchemaNode> descendant(Path path) {
+        SchemaNode node = this;
+        for (PathElement element : path.elements()) {
+            node = node == null ? null : node.child(element.name());
+        }
+        return Optional.ofNullable(node);
+    }
+
     /**
      * Why {@link #child(String)} finds nothing although there are nodes of the name: several modules have one. Empty in every other
      * case.

@@ -170,7 +170,7 @@ public final class AuthorityCheck implements WriteCheck {
             Path path = Annotations.governed(edit.path());
             SchemaNode schema = Annotations.isAt(edit.path())
                     ? null
-                    : Layout.schema(model.root(), path).orElse(null);
+                    : model.root().descendant(path).orElse(null);
             if (schema == null || !authority.isDivided(path)) {
                 places.add(path);
             } else {

@@ -7,7 +7,6 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,7 +54,7 @@ public final class Layout {
 
     /** Whether other files than {@value #REST} may have a part of the node at {@code path}, which is in no entry's file. */
     public static boolean spansFiles(SchemaNode root, Path path) {
-        return schema(root, path)
+        return root.descendant(path)
                 .filter(node -> lists(node).findAny().isPresent())
                 .isPresent();
     }
@@ -66,7 +65,7 @@ public final class Layout {
         if (top.isRoot()) {
             return REST;
         }
-        SchemaNode list = schema(root, top).orElseThrow();
+        SchemaNode list = root.descendant(top).orElseThrow();
         Map<String, String> keys = top.elements().getLast().keys();
         return folder(list)
                 + GitPaths.escape(list.keys().stream()
@@ -80,14 +79,5 @@ public final class Layout {
         return node.path().elements().stream()
                 .map(element -> GitPaths.escape(element.name()) + "/")
                 .collect(Collectors.joining());
-    }
-
-    /** The node of the model at a path; empty if there is none. */
-    public static Optional<SchemaNode> schema(SchemaNode root, Path path) {
-        Optional<SchemaNode> node = Optional.of(root);
-        for (PathElement element : path.elements()) {
-            node = node.map(parent -> parent.child(element.name()));
-        }
-        return node;
     }
 }

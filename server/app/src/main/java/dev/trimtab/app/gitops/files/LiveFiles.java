@@ -88,7 +88,7 @@ public record LiveFiles(VisibleTarget visible) {
         return new Visibility() {
             @Override
             public boolean visible(Path path) {
-                return Layout.schema(root(), path).filter(Layout::isSplit).isEmpty()
+                return root().descendant(path).filter(Layout::isSplit).isEmpty()
                         && visible.visibility().visible(path);
             }
 

@@ -67,7 +67,7 @@ public final class Operations {
                                         ? tops.get(name)
                                         : live.files().get(name);
                 if (top != null) {
-                    SchemaNode schema = Layout.schema(live.root(), top).orElseThrow();
+                    SchemaNode schema = live.root().descendant(top).orElseThrow();
                     JsonNode ours = live.read(top);
                     operations.node(schema, top, ours, merge.of(schema, top, ours, content(old), content(file)));
                 }

@@ -127,7 +127,7 @@ public final class TargetFiles {
 
     /** What the files have at a path; null if nothing. */
     public @Nullable JsonNode value(Path path) {
-        ParsedFile file = Layout.schema(root, path).isEmpty() ? null : read(Layout.file(root, path));
+        ParsedFile file = root.descendant(path).isEmpty() ? null : read(Layout.file(root, path));
         return file == null ? null : Values.at(root, file.top(), file.content(), path);
     }
 
@@ -196,7 +196,7 @@ public final class TargetFiles {
      * comments and its layout.
      */
     public String text(Path top, ObjectNode content, @Nullable ParsedFile old) {
-        SchemaNode schema = Layout.schema(root, top).orElseThrow();
+        SchemaNode schema = root.descendant(top).orElseThrow();
         JsonNode written = written(schema, top, Values.members(schema, content), old == null ? Map.of() : old.sealed());
         return Optional.ofNullable(old)
                 .flatMap(

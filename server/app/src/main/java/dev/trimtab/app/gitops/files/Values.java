@@ -212,7 +212,7 @@ public final class Values {
         JsonNode found = value;
         for (int i = top.elements().size(); i < path.elements().size() && found != null; i++) {
             var here = new Path(path.elements().subList(0, i + 1));
-            SchemaNode schema = Layout.schema(root, here).orElseThrow();
+            SchemaNode schema = root.descendant(here).orElseThrow();
             found = found.get(name(schema));
             if (schema.kind() == Kind.LIST) {
                 found = entries(schema, here, found).get(here);
@@ -225,13 +225,13 @@ public final class Values {
     public static boolean set(SchemaNode root, Path top, ObjectNode value, Path leaf, JsonNode to) {
         Path parent = leaf.parent();
         if (at(root, top, value, parent) == null
-                && Layout.schema(root, parent)
+                && root.descendant(parent)
                         .filter(node -> node.kind() == Kind.CONTAINER && !node.presence())
                         .isPresent()) {
             set(root, top, value, parent, object());
         }
         if (at(root, top, value, parent) instanceof ObjectNode members) {
-            members.set(name(Layout.schema(root, leaf).orElseThrow()), to);
+            members.set(name(root.descendant(leaf).orElseThrow()), to);
             return true;
         }
         return false;

@@ -1,7 +1,6 @@
 package dev.trimtab.app.gitops.latch;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.trimtab.app.gitops.files.Layout;
 import dev.trimtab.app.gitops.settings.LatchPolicy;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetView;
@@ -42,7 +41,9 @@ public record Observer(Targets targets) {
 
     /** Whether the policy names a leaf that can be latched in this target's model. */
     public static boolean fits(LatchPolicy policy, TargetView view) {
-        return Layout.schema(view.model().root(), policy.place().path())
+        return view.model()
+                .root()
+                .descendant(policy.place().path())
                 .filter(Observer::isUsable)
                 .filter(SchemaNode::config)
                 .isPresent();
@@ -66,7 +67,9 @@ public record Observer(Targets targets) {
             return configured(target, leaf);
         }
         TargetView view = targets.require(Objects.requireNonNullElse(observed.target(), target));
-        if (Layout.schema(view.model().root(), observed.place().path())
+        if (view.model()
+                .root()
+                .descendant(observed.place().path())
                 .filter(Observer::isUsable)
                 .isEmpty()) {
             throw new Failure.Malformed(Path.ROOT, "observed-path names no leaf that can be observed").asException();

@@ -120,7 +120,7 @@ final class Checkout {
         ParsedFile old = repairs ? files.readIfValid(name) : files.read(name);
         JsonNode ours = old == null ? (top.isRoot() ? Values.object() : null) : old.content();
         JsonNode merged = merge.of(
-                Layout.schema(live.root(), top).orElseThrow(),
+                live.root().descendant(top).orElseThrow(),
                 top,
                 ours,
                 before == null ? null : before.read(top),

@@ -1,7 +1,6 @@
 package dev.trimtab.app.gitops.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.app.gitops.files.Layout;
 import dev.trimtab.app.gitops.files.Values;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
@@ -103,8 +102,8 @@ public record Repositories(List<RepositorySettings> all) {
                         : known.size() == named.size();
                 if (isComplete
                         && known.stream()
-                                .noneMatch(model -> Layout.schema(model.root(), place.path())
-                                        .isPresent())) {
+                                .noneMatch(model ->
+                                        model.root().descendant(place.path()).isPresent())) {
                     violations.add(
                             new Violation(entry, "path", place.toString(), "none of the targets has this node", null));
                 }

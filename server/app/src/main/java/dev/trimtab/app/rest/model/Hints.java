@@ -8,7 +8,6 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -57,11 +56,7 @@ public final class Hints {
     }
 
     private static Stream<SchemaNode> node(ObjectNode hint, LoadedModel model) {
-        SchemaNode node = model.root();
-        for (PathElement element : Path.parse(hint.get("path").asText()).elements()) {
-            node = node == null ? null : node.child(element.name());
-        }
-        return Stream.ofNullable(node);
+        return model.root().descendant(Path.parse(hint.get("path").asText())).stream();
     }
 
     private static void put(ObjectNode hint, Map<String, ObjectNode> hints) {
