@@ -71,17 +71,21 @@ final class CommitLocks implements WriteCheck {
 
     void requireUnlocked(Principal principal, TargetId target) {
         CommitRecord.of(target, store).map(CommitRecord.Stored::commit).ifPresent(commit -> {
-            boolean isSeen = authorizer.decide(principal, Action.READ, target).allowsAnything()
-                    || authorizer.decide(principal, Action.WRITE, target).allowsAnything();
             throw new TargetLockedException(
                     target,
-                    isSeen
+                    maySee(principal, target)
                             ? "target " + target + " is locked: commit '" + commit.id() + "' of " + commit.author()
                                     + " waits for confirmation until "
                                     + commit.deadline().truncatedTo(ChronoUnit.SECONDS)
                                     + "; confirm or cancel it first"
                             : "a target of this change is locked by a commit that waits for confirmation");
         });
+    }
+
+    /** Whether the principal may know of a commit that locks the target. */
+    boolean maySee(Principal principal, TargetId target) {
+        return authorizer.decide(principal, Action.READ, target).allowsAnything()
+                || authorizer.decide(principal, Action.WRITE, target).allowsAnything();
     }
 
     private List<RecordChange> lock(WriteCheck.Write write, Confirmation confirmation, NavigableSet<TargetId> wanted) {

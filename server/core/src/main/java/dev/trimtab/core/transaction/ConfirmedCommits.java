@@ -107,7 +107,7 @@ public final class ConfirmedCommits {
 
     /** Refuses with {@code FailedPrecondition} while a commit locks a target that the principal may see. */
     public void requireUnlocked(Principal principal, TargetId target) {
-        if (maySee(principal, target)) {
+        if (locks.maySee(principal, target)) {
             locks.requireUnlocked(principal, target);
         }
     }
@@ -202,7 +202,7 @@ public final class ConfirmedCommits {
     private Stored find(Principal principal, String id, @Nullable TargetId target) {
         List<Stored> waiting = CommitRecord.all(store).stream()
                 .filter(stored -> stored.commit().locked().stream()
-                        .anyMatch(one -> (target == null || one.equals(target)) && maySee(principal, one)))
+                        .anyMatch(one -> (target == null || one.equals(target)) && locks.maySee(principal, one)))
                 .toList();
         List<Stored> named = waiting.stream()
                 .filter(stored -> stored.commit().id().equals(id))
@@ -239,16 +239,12 @@ public final class ConfirmedCommits {
         });
     }
 
-    private boolean maySee(Principal principal, TargetId target) {
-        return authorizer.decide(principal, Action.READ, target).allowsAnything()
-                || authorizer.decide(principal, Action.WRITE, target).allowsAnything();
-    }
-
     private PendingCommit seen(Principal principal, Stored stored) {
         CommitRecord commit = stored.commit();
         Optional<Transaction> transaction = commit.transaction(store);
-        List<TargetId> visible =
-                commit.locked().stream().filter(one -> maySee(principal, one)).toList();
+        List<TargetId> visible = commit.locked().stream()
+                .filter(one -> locks.maySee(principal, one))
+                .toList();
         FailedUndo failure = failed.get(stored.record().version());
         return new PendingCommit(
                 commit.id(),
