@@ -41,13 +41,9 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
 
     /** The path itself, or for a root that the device lacks, those nodes at the top that are wanted. */
     List<Path> parts(Path path, Predicate<SchemaNode> wanted) {
-        return isMissing(path)
+        return profile.lacks(path)
                 ? top().stream().filter(wanted).map(SchemaNode::path).toList()
                 : List.of(path);
-    }
-
-    boolean isMissing(Path path) {
-        return path.isRoot() && profile.lacksRoot();
     }
 
     /** Whether an empty answer is worth asking again with the origin {@code openconfig}. */

@@ -52,8 +52,8 @@ record DeviceValues(DevicePaths paths) {
         }
         for (BackendChange.Replacement one : change.replacements()) {
             List<Written> parts = parts(one.path(), one.json());
-            if (paths.isMissing(
-                    one.path())) { // what the value lacks must go too, and so must the other entries of a list
+            if (paths.profile().lacks(one.path())) {
+                // What the value lacks must go too, and so must the other entries of a list.
                 Set<Path> replaced = parts.stream().map(Written::path).collect(Collectors.toSet());
                 paths.parts(one.path(), node -> node.config() && !replaced.contains(node.path()))
                         .forEach(node -> request.addDelete(paths.encode(node)));
@@ -68,7 +68,7 @@ record DeviceValues(DevicePaths paths) {
 
     /** The value itself, or for a root that the device lacks, each node and each entry at the top. */
     private List<Written> parts(Path path, byte[] json) {
-        if (!paths.isMissing(path)) {
+        if (!paths.profile().lacks(path)) {
             return List.of(new Written(path, json));
         }
         List<Written> parts = new ArrayList<>();

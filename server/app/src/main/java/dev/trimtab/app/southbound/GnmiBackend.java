@@ -217,7 +217,7 @@ final class GnmiBackend implements Backend {
     private List<Reading> read(Path at, GetRequest.DataType type)
             throws BackendRefusedException, BackendUnavailableException {
         List<Reading> readings = new ArrayList<>();
-        if (values.paths().isMissing(at)) {
+        if (values.paths().profile().lacks(at)) {
             tryModules();
         }
         for (var part : values.paths().parts(at, node -> node.config() && hasModuleOf(node))) {

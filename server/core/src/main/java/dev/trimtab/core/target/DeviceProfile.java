@@ -1,5 +1,6 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.model.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -72,6 +73,11 @@ public record DeviceProfile(
     /** Whether the device has no path for the root: it finds a node by the module of the first element, or by its value's name. */
     public boolean lacksRoot() {
         return moduleNames != ModuleNames.NONE || wrapsValues;
+    }
+
+    /** Whether the path is a root that the device lacks. */
+    public boolean lacks(Path path) {
+        return path.isRoot() && lacksRoot();
     }
 
     /** The same with the single settings that are given, by the names of their leaves. */

@@ -78,12 +78,8 @@ public final class ChangeParts {
 
     /** A value at a root that the device lacks becomes an operation for each node in it, which takes more room. */
     private boolean writesMissingRoot(BackendChange change) {
-        return change.replacements().stream().anyMatch(one -> isMissing(one.path()))
-                || change.updates().stream().anyMatch(one -> isMissing(one.path()));
-    }
-
-    private boolean isMissing(Path path) {
-        return path.isRoot() && profile.lacksRoot();
+        return change.replacements().stream().anyMatch(one -> profile.lacks(one.path()))
+                || change.updates().stream().anyMatch(one -> profile.lacks(one.path()));
     }
 
     private long size(BackendChange change) {
@@ -125,7 +121,7 @@ public final class ChangeParts {
     }
 
     private Optional<Match> tooLarge(Path path, byte[] json) {
-        if (size(path, json.length) <= bytesMax && !isMissing(path)) {
+        if (size(path, json.length) <= bytesMax && !profile.lacks(path)) {
             return Optional.empty();
         }
         Instance at = PathResolver.resolve(model, path);
