@@ -71,7 +71,7 @@ import { Asked, Guides } from './guides';
         @if (attempt.failure(); as error) {
           <tt-problem [error]="error" />
         }
-        <div class="row actions">
+        <div class="row form-actions">
           <ng-content />
           @if (canCancel()) {
             <button type="button" class="button" (click)="cancel()">Cancel</button>
@@ -108,13 +108,6 @@ import { Asked, Guides } from './guides';
     }
     .wrong-box {
       border-color: var(--bad);
-    }
-    .actions {
-      position: sticky;
-      bottom: 0;
-      justify-content: flex-end;
-      padding: 12px 0;
-      background: var(--page);
     }
   `,
 })
