@@ -29,11 +29,11 @@ interface Wish {
 /** Lets somebody make the entry that a picker lacks. Answers with the value for the picker, or with nothing if they give up. */
 export function askForEntry(injector: Injector, data: Wish): Promise<string | undefined> {
   const look = { width: '680px', maxWidth: 'calc(100vw - 16px)', ariaLabel: `New ${data.source.name}` };
-  // A click beside it would lose what was typed.
+  // A click beside it would lose what was typed. The focus moves at once: after the animation, somebody may be typing already.
   return firstValueFrom(
     injector
       .get(MatDialog)
-      .open<NewEntry, Wish, string>(NewEntry, { data, ...look, disableClose: true, restoreFocus: false })
+      .open<NewEntry, Wish, string>(NewEntry, { data, ...look, disableClose: true, restoreFocus: false, delayFocusTrap: false })
       .afterClosed(),
   );
 }
