@@ -30,6 +30,11 @@ public interface AdapterContext {
 
     Storage storage();
 
+    /** To be asked before each write to a system. */
+    default Fence fence() {
+        return Fence.NONE;
+    }
+
     /** A folder of the backend's own that may be lost at any time. It is neither encrypted nor backed up. */
     Path cacheFolder();
 }

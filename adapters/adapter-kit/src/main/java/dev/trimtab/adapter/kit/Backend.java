@@ -33,6 +33,20 @@ public interface Backend extends AutoCloseable {
         apply(target, configuration);
     }
 
+    /** As {@link #apply(TargetId, Configuration)}, with all that the server says of the change. This is the one that the kit calls. */
+    default void apply(TargetId target, Configuration configuration, ChangeInfo change) throws BackendException {
+        if (change.transaction().isPresent()) {
+            apply(target, configuration, change.transaction().get());
+        } else {
+            apply(target, configuration);
+        }
+    }
+
+    /** Present if a change can do something at the systems that an undo cannot repair. Always the same answer. */
+    default Optional<EffectAnalyzer> effectAnalyzer() {
+        return Optional.empty();
+    }
+
     /** Whether the server must send transactions one by one. Otherwise it merges those that wait. */
     default boolean wantsEachTransaction() {
         return false;

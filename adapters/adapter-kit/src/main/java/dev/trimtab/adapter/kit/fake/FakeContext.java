@@ -3,6 +3,8 @@ package dev.trimtab.adapter.kit.fake;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
@@ -28,6 +30,7 @@ public final class FakeContext implements AdapterContext {
     private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
     private final NavigableMap<String, String> entries = new ConcurrentSkipListMap<>();
     private final AtomicLong generation = new AtomicLong();
+    private volatile boolean isLeader = true;
 
     /** A context with its cache in {@code folder/cache}, and the credentials NAME in {@code folder/credentials/NAME}. */
     public FakeContext(LoadedModel model, Path folder) {
@@ -56,6 +59,20 @@ public final class FakeContext implements AdapterContext {
         entries.clear();
         entries.putAll(backup);
         generation.incrementAndGet();
+    }
+
+    /** Says whether the {@link #fence} lets the adapter write. */
+    public void lead(boolean leads) {
+        isLeader = leads;
+    }
+
+    @Override
+    public Fence fence() {
+        return () -> {
+            if (!isLeader) {
+                throw new BackendUnavailableException("this node does not lead the cluster");
+            }
+        };
     }
 
     @Override

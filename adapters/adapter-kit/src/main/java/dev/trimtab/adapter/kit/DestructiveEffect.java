@@ -1,0 +1,22 @@
+package dev.trimtab.adapter.kit;
+
+import dev.trimtab.model.Path;
+
+/**
+ * Something that a change does at a system, and that an undo cannot repair. Source: ADR 86.
+ *
+ * @param system its name, as in the adapter's status
+ * @param path the configured node that it concerns. Only those who may read all of that node see the text
+ * @param text one line that begins with a verb, and says what is lost; never has a secret
+ */
+public record DestructiveEffect(String system, Kind kind, Path path, String text) {
+    /** What happens. */
+    public enum Kind {
+        /** Software is removed, with its data. */
+        UNINSTALL,
+        /** An object is deleted, with all that the model does not describe. */
+        DELETE,
+        /** A service that the change is not about stops for a while. */
+        INTERRUPT
+    }
+}
