@@ -30,6 +30,10 @@ final class BackendState {
         fact(facts, "drift", differences == 0 ? "" : "differences: " + differences);
         state.path("module-difference").forEach(one -> fact(facts, "differs", Plain.of(one)));
         state.path("left-behind").forEach(one -> fact(facts, "left behind", Plain.of(one)));
+        for (JsonNode system : state.path("system")) {
+            system.path("left-behind")
+                    .forEach(one -> fact(facts, "left behind", Plain.of(one) + " at " + Plain.of(system.path("name"))));
+        }
         if (!state.path("master-arbitration").asBoolean(true)) {
             fact(facts, "arbitration", "none: the backend would not refuse a server that has been replaced");
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.Collection;
+import java.util.List;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,11 +24,13 @@ import org.jspecify.annotations.Nullable;
 /** How each system behind an adapter stands to each target, as {@code trimtab-adapter:systems} tells it. Thread-safe. */
 public final class SystemsHealth {
     private static final int REASON_CHARACTERS_MAX = 1024;
+    private static final int LEFT_BEHIND_MAX = 100;
 
     private final Clock clock;
     private final Consumer<TargetId> onChange;
     private final Optional<String> unverifiable;
     private final Map<TargetId, SortedMap<URI, Health>> targets = new HashMap<>();
+    private final Map<TargetId, Map<URI, List<String>>> leftBehind = new HashMap<>();
 
     /**
      * How one system is.
@@ -82,12 +86,36 @@ public final class SystemsHealth {
                         : health(before, SystemStatus.WAITING, "a change is on its way to it", null));
     }
 
+    /**
+     * Says which objects at a system carry the adapter's mark, but are in neither its ledger nor the configuration. Replaces the last
+     * call. The first 100 by name are shown for as long as the system is.
+     *
+     * @param objects their names for people, such as {@code release 'edge/cache'}
+     */
+    public void leftBehind(TargetId target, URI system, Collection<String> objects) {
+        List<String> now = objects.stream()
+                .map(SystemsHealth::shortened)
+                .distinct()
+                .sorted()
+                .limit(LEFT_BEHIND_MAX)
+                .toList();
+        List<String> before;
+        synchronized (this) {
+            Map<URI, List<String>> systems = leftBehind.computeIfAbsent(target, _ -> new HashMap<>());
+            before = now.isEmpty() ? systems.remove(system) : systems.put(system, now);
+        }
+        if (!now.equals(before == null ? List.of() : before)) {
+            onChange.accept(target);
+        }
+    }
+
     /** A target's configuration does not concern a system any more. */
     public void remove(TargetId target, URI system) {
         boolean changed;
         synchronized (this) {
             var known = targets.get(target);
             changed = known != null && known.remove(system) != null;
+            Optional.ofNullable(leftBehind.get(target)).ifPresent(all -> all.remove(system));
         }
         if (changed) {
             onChange.accept(target);
@@ -125,6 +153,7 @@ public final class SystemsHealth {
         synchronized (this) {
             var known = targets.get(target);
             changed = known != null && known.keySet().retainAll(systems);
+            Optional.ofNullable(leftBehind.get(target)).ifPresent(all -> all.keySet().retainAll(systems));
         }
         if (changed) {
             onChange.accept(target);
@@ -144,6 +173,10 @@ public final class SystemsHealth {
                 entry.put("reason", health.reason);
             }
             entry.put("address", system.toString());
+            leftBehind
+                    .getOrDefault(target, Map.of())
+                    .getOrDefault(system, List.of())
+                    .forEach(object -> entry.withArrayProperty("left-behind").add(object));
         });
         return systems;
     }

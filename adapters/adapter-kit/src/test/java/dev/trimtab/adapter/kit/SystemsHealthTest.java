@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.model.TargetId;
@@ -26,6 +27,24 @@ class SystemsHealthTest {
         health.checked(ACME, LYON, null);
 
         assertThat(health.systems(ACME).at("/system")).isEmpty();
+        assertThat(told).hasSize(3);
+    }
+
+    @Test
+    void theFirstHundredObjectsLeftBehindAreShownUntilTheyAreGone() {
+        List<TargetId> told = new ArrayList<>();
+        var health = new SystemsHealth(Clock.systemUTC(), told::add);
+        health.changed(ACME, LYON, null);
+        List<String> lamps = IntStream.range(100, 300).mapToObj(i -> "lamp " + i).toList();
+
+        health.leftBehind(ACME, LYON, lamps.reversed());
+        health.leftBehind(ACME, LYON, lamps);
+        assertThat(health.systems(ACME).at("/system/0/left-behind"))
+                .extracting(name -> name.asText())
+                .isEqualTo(lamps.subList(0, 100));
+
+        health.leftBehind(ACME, LYON, List.of());
+        assertThat(health.systems(ACME).at("/system/0").has("left-behind")).isFalse();
         assertThat(told).hasSize(3);
     }
 }

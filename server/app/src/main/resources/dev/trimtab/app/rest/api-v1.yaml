@@ -2817,6 +2817,10 @@ components:
               since: {type: string, format: date-time}
               reason: {type: string, description: In the system's own words where it gave any.}
               address: {type: string}
+              left-behind:
+                type: array
+                description: Objects that carry the adapter's mark, but that neither its ledger nor the configuration has. They stay.
+                items: {type: string}
     Loop:
       type: object
       description: Its entry in /system/loops, with what the server knows of it.

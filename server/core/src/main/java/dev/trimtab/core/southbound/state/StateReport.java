@@ -204,7 +204,10 @@ public final class StateReport {
         }
         for (SystemHealth system : now) {
             if (!before.contains(system)) {
-                Map<String, String> leaves = new TreeMap<>(system.leaves());
+                Map<String, Object> leaves = new TreeMap<>(system.leaves());
+                if (!system.leftBehind().isEmpty()) {
+                    leaves.put(SystemHealth.LEFT_BEHIND, system.leftBehind());
+                }
                 leaves.put("name", system.name());
                 leaves.put("status", system.status().text());
                 edits.add(new Edit.Put(entry(system), json(leaves), null));

@@ -1,5 +1,10 @@
 package dev.trimtab.core.southbound.state;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -7,8 +12,11 @@ import java.util.TreeMap;
  * How one system behind an adapter is.
  *
  * @param leaves what else the adapter says, as {@code trimtab-adapter} has it: {@code since}, {@code reason}, {@code address}
+ * @param leftBehind objects that the adapter found with its mark, and leaves alone
  */
-record SystemHealth(String name, Status status, Map<String, String> leaves) {
+record SystemHealth(String name, Status status, Map<String, String> leaves, List<String> leftBehind) {
+    static final String LEFT_BEHIND = "left-behind";
+    private static final int LEFT_BEHIND_MAX = 100;
 
     /** From the best to the worst. */
     enum Status {
@@ -42,11 +50,16 @@ record SystemHealth(String name, Status status, Map<String, String> leaves) {
 
     SystemHealth {
         leaves = Map.copyOf(leaves);
+        leftBehind = leftBehind.stream().distinct().limit(LEFT_BEHIND_MAX).toList();
     }
 
-    static SystemHealth of(String name, Map<String, String> told) {
-        var others = new TreeMap<>(told);
-        others.keySet().retainAll(java.util.Set.of("since", "reason", "address"));
-        return new SystemHealth(name, Status.of(told.getOrDefault("status", "")), others);
+    static SystemHealth of(String name, ObjectNode told) {
+        return new SystemHealth(
+                name,
+                Status.of(told.path("status").asText()),
+                Stream.of("since", "reason", "address")
+                        .filter(told::has)
+                        .collect(Collectors.toMap(leaf -> leaf, leaf -> told.path(leaf).asText())),
+                told.path(LEFT_BEHIND).valueStream().map(JsonNode::asText).toList());
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.southbound.state;
 
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -29,7 +31,7 @@ public final class SystemsBehind implements ReportListener {
     private static final int SYSTEMS_MAX = 20_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Map<String, Map<String, String>> systems = new TreeMap<>();
+    private final Map<String, ObjectNode> systems = new TreeMap<>();
     private final Consumer<List<SystemHealth>> listener;
 
     /** @param listener told of all of them after each change */
@@ -56,7 +58,7 @@ public final class SystemsBehind implements ReportListener {
     public void ended(boolean refused) {
         listener.accept(systems.keySet().stream()
                 .map(name -> new SystemHealth(
-                        name, SystemHealth.Status.WAITING, Map.of("reason", "the adapter does not tell any more")))
+                        name, SystemHealth.Status.WAITING, Map.of("reason", "the adapter does not tell any more"), List.of()))
                 .toList());
     }
 
@@ -82,29 +84,29 @@ public final class SystemsBehind implements ReportListener {
                     .forEach(entry -> put(member(entry, "name").asText(), entry));
         } else if (elements.size() == 2) {
             put(name, json(reading.value()));
-        } else if (reading.value() instanceof Value.Text(String text)) {
-            leaves(name).put(plain(elements.get(2).name()), text);
         } else {
-            leaves(name)
-                    .put(plain(elements.get(2).name()), json(reading.value()).asText());
+            leaves(name).set(plain(elements.get(2).name()), json(reading.value()));
         }
     }
 
     private void put(String name, JsonNode entry) {
-        Map<String, String> leaves = leaves(name);
-        leaves.clear();
-        entry.properties()
-                .forEach(
-                        leaf -> leaves.put(plain(leaf.getKey()), leaf.getValue().asText()));
+        ObjectNode leaves = leaves(name).removeAll();
+        entry.properties().forEach(leaf -> leaves.set(plain(leaf.getKey()), leaf.getValue()));
     }
 
-    private Map<String, String> leaves(String name) {
+    private ObjectNode leaves(String name) {
         return systems.size() < SYSTEMS_MAX || systems.containsKey(name)
-                ? systems.computeIfAbsent(name, _ -> new TreeMap<>())
-                : new TreeMap<>();
+                ? systems.computeIfAbsent(name, _ -> JSON.createObjectNode())
+                : JSON.createObjectNode();
     }
 
     private static JsonNode json(Value value) {
+        if (value instanceof Value.Text(String text)) {
+            return TextNode.valueOf(text);
+        }
+        if (value instanceof Value.Sequence(List<Value> elements)) {
+            return JSON.createArrayNode().addAll(elements.stream().map(SystemsBehind::json).toList());
+        }
         if (value instanceof Value.Json(byte[] text, boolean _)) {
             try {
                 return JSON.readTree(new String(text, java.nio.charset.StandardCharsets.UTF_8));
