@@ -7,6 +7,9 @@ import com.google.protobuf.Parser;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.RegisteredExtension;
 import dev.trimtab.proto.v1.AdapterFeatures;
+import dev.trimtab.proto.v1.ChangeMarks;
+import dev.trimtab.proto.v1.EffectsRequest;
+import dev.trimtab.proto.v1.EffectsResponse;
 import dev.trimtab.proto.v1.ExtensionNumber;
 import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.InspectResponse;
@@ -139,6 +142,33 @@ public final class SetExtension {
     /** As {@link #reminder}, among the extensions of a GetResponse. */
     public static Optional<InspectResponse> inspectResponse(List<Extension> extensions) {
         return find(ExtensionNumber.EXTENSION_NUMBER_INSPECT_VALUE, extensions, InspectResponse.parser());
+    }
+
+    public static Extension of(EffectsRequest message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_EFFECTS_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetRequest. */
+    public static Optional<EffectsRequest> effectsRequest(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_EFFECTS_VALUE, extensions, EffectsRequest.parser());
+    }
+
+    public static Extension of(EffectsResponse message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_EFFECTS_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a GetResponse. */
+    public static Optional<EffectsResponse> effectsResponse(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_EFFECTS_VALUE, extensions, EffectsResponse.parser());
+    }
+
+    public static Extension of(ChangeMarks message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_CHANGE_MARKS_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a SetRequest. */
+    public static Optional<ChangeMarks> changeMarks(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_CHANGE_MARKS_VALUE, extensions, ChangeMarks.parser());
     }
 
     public static Extension of(RevisionOptions message) {

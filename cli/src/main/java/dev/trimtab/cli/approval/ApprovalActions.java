@@ -149,8 +149,8 @@ final class ApprovalActions {
         }
 
         @Override
-        int run(ApiClient api, String url) {
-            return output.print(api.send(options.apply(new ApiRequest("POST", url + "/commit"))), options);
+        int run(ApiClient api, String url) throws IOException {
+            return output.make(api, new ApiRequest("POST", url + "/commit"), options);
         }
     }
 

@@ -47,6 +47,15 @@ public final class ChangeOptions {
             description = "if the change needs a second person, asks for that approval; see 'approvals'")
     private boolean requestsApproval;
 
+    @Option(
+            names = {"-y", "--yes"},
+            description = "does not ask, not even before an effect that an undo cannot repair")
+    private boolean yes;
+
+    boolean yes() {
+        return yes;
+    }
+
     public boolean dryRun() {
         return dryRun;
     }

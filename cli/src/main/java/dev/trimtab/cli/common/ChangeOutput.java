@@ -1,12 +1,17 @@
 package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.client.Answer;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.RefusedException;
+import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** Prints what a change led to. */
+/** Sends a change, and prints what it led to. */
 public final class ChangeOutput {
     private final Terminal terminal;
     private final ChangePrinter printer;
@@ -34,6 +39,39 @@ public final class ChangeOutput {
     public int print(Answer answer, String sentence) {
         output.print(answer.body(), () -> List.of(sentence));
         return ExitCode.OK;
+    }
+
+    /** Makes a change and gives the exit code. A person at a terminal is asked first if it destroys something. */
+    public int make(ApiClient api, ApiRequest request, ChangeOptions options) throws IOException {
+        if (terminal.isInteractive() && forPeople() && !options.dryRun() && !options.yes()) {
+            List<String> effects = printer.effects(dryRun(api, request));
+            effects.forEach(terminal.out()::println);
+            if (!effects.isEmpty() && !agrees()) {
+                return ExitCode.REFUSED;
+            }
+        }
+        return print(api.send(options.apply(request)), options);
+    }
+
+    /** What is wrong with the request is for the real one to say: that may repeat an earlier one, or ask for an approval. */
+    private static JsonNode dryRun(ApiClient api, ApiRequest request) {
+        try {
+            return api.send(request.query("dry-run", "true")).body();
+        } catch (RefusedException e) {
+            if (e.problem().status() >= 500 || e.problem().status() == 429) {
+                throw e;
+            }
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** Asks whether to make the change that has been shown. */
+    boolean agrees() throws IOException {
+        boolean agrees = terminal.agrees("Make this change?");
+        if (!agrees) {
+            terminal.err().println("trimtab: nothing was changed");
+        }
+        return agrees;
     }
 
     /** Prints the answer and gives the exit code. */

@@ -24,13 +24,19 @@ public final class ChangePrinter {
         return ChangeText.difference(targets).stream().map(this::coloured).toList();
     }
 
-    /** The difference of a dry run, and then what its adapters would do. */
+    /** The difference of a dry run, then what its adapters would do, and last, above the question, what it would destroy. */
     List<String> plan(JsonNode change) {
-        return Stream.concat(
-                        ChangeText.difference(change.path("targets")).stream(),
-                        ChangeText.previews(change.path("previews")).stream())
+        return Stream.of(
+                        ChangeText.difference(change.path("targets")),
+                        ChangeText.previews(change.path("previews")),
+                        ChangeText.effects(change))
+                .flatMap(List::stream)
                 .map(this::coloured)
                 .toList();
+    }
+
+    public List<String> effects(JsonNode change) {
+        return ChangeText.effects(change).stream().map(this::coloured).toList();
     }
 
     public List<String> edits(JsonNode edits) {

@@ -8,17 +8,11 @@ import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Makes a change of many operations: shows the difference first, asks, and commits just that difference or nothing. */
 public final class PlannedChange {
     private final Terminal terminal;
     private final ChangePrinter printer;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "does not ask")
-    private boolean yes;
 
     @Mixin
     private final ChangeOptions options = new ChangeOptions();
@@ -54,14 +48,14 @@ public final class PlannedChange {
         return make(api, request, _ -> request);
     }
 
-    /** Makes a change that was planned and looked at before, without asking again. */
-    public int send(ApiClient api, ApiRequest planned) {
-        return output.print(api.send(options.apply(planned)), options);
+    /** Makes a change that was planned and looked at before, and asks again only before a destructive effect. */
+    public int send(ApiClient api, ApiRequest planned) throws IOException {
+        return output.make(api, planned, options);
     }
 
     /** @param change the request that makes what was planned */
     private int make(ApiClient api, ApiRequest request, Function<JsonNode, ApiRequest> change) throws IOException {
-        if (!output.forPeople() && !yes && !options.dryRun()) {
+        if (!output.forPeople() && !options.yes() && !options.dryRun()) {
             throw new WrongInputException("a program cannot be asked: give --yes or --dry-run");
         }
         JsonNode plan = api.send(request.query("dry-run", "true")).body();
@@ -71,8 +65,7 @@ public final class PlannedChange {
         if (output.forPeople()) {
             printer.plan(plan).forEach(terminal.out()::println);
         }
-        if (!yes && !terminal.agrees("Make this change?")) {
-            terminal.err().println("trimtab: nothing was changed");
+        if (!options.yes() && !output.agrees()) {
             return ExitCode.REFUSED;
         }
         return output.print(api.send(options.apply(change.apply(plan))), options);

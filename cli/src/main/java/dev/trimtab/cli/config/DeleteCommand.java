@@ -42,7 +42,7 @@ public final class DeleteCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
             ApiRequest request = ResourceUrls.data("DELETE", target.name(), path.requireNotBlank());
-            return output.print(api.send(options.apply(request)), options);
+            return output.make(api, request, options);
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.TargetOption;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,8 +45,7 @@ public final class SetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            ApiRequest request = options.apply(value.request(api, target.name()));
-            return output.print(api.send(request), options);
+            return output.make(api, value.request(api, target.name()), options);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class RollbackCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
             var request = new ApiRequest("POST", "/api/v1/transactions/" + index + "/rollback");
-            return output.print(api.send(options.apply(request)), options);
+            return output.make(api, request, options);
         }
     }
 }

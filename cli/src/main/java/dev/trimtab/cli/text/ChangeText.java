@@ -32,12 +32,27 @@ public final class ChangeText {
         } else {
             lines.add("nothing to change");
         }
+        effects(change).forEach(line -> lines.add(line.text()));
         JsonNode pending = change.path("pending-commit");
         if (pending.isObject()) {
             lines.add("it is undone at " + deadline(pending) + " unless you run: trimtab pending confirm "
                     + Plain.of(pending.path("id")));
         }
         return withAllocated(lines, change);
+    }
+
+    /** What a change or a dry run destroys, below a heading; no line if there is nothing. */
+    public static List<Line> effects(JsonNode change) {
+        List<Line> lines = new ArrayList<>();
+        for (JsonNode effect : change.path("effects")) {
+            String place = Plain.of(effect.path(effect.path("system").asText().isEmpty() ? "backend" : "system"));
+            String target = Plain.of(effect.path("target")) + (place.isEmpty() ? "" : ", " + place);
+            lines.add(new Line(Kind.REMOVED, "! " + target + ": " + Plain.of(effect.path("text"))));
+        }
+        if (!lines.isEmpty()) {
+            lines.addFirst(new Line(Kind.OTHER, "effects that an undo cannot repair:"));
+        }
+        return lines;
     }
 
     /** When a pending commit is undone, to the second. */

@@ -49,7 +49,10 @@ public record HookClient(Duration deadline, int answerBytesMax) {
 
     /** As {@link #validate(Channel, TargetId, List)}, with the context that the plugin asked for. */
     public List<Violation> validate(Channel channel, TargetId target, ProposedChange change) {
-        var request = ValidateRequest.newBuilder().setTarget(target.value()).setUndo(change.isUndo());
+        var request = ValidateRequest.newBuilder()
+                .setTarget(target.value())
+                .setUndo(change.isUndo())
+                .setAutomaticUndo(change.isAutomaticUndo());
         change.changed().forEach(node -> request.addChanged(HookCodec.encode(node)));
         change.context().forEach((path, json) -> request.putContext(path.toString(), json));
         ValidateResponse response = call(channel, "validate", stub -> stub.validate(request.build()));

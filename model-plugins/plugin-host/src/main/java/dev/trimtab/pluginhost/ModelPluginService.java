@@ -45,7 +45,9 @@ public final class ModelPluginService extends ModelPluginGrpc.ModelPluginImplBas
             Map<Path, String> context = new HashMap<>();
             request.getContextMap().forEach((path, json) -> context.put(Path.parse(path), json));
             var response = ValidateResponse.newBuilder();
-            plugin.validate(new TargetId(request.getTarget()), new ProposedChange(changed, context, request.getUndo()))
+            plugin.validate(
+                            new TargetId(request.getTarget()),
+                            new ProposedChange(changed, context, request.getUndo(), request.getAutomaticUndo()))
                     .forEach(violation -> response.addViolations(HookCodec.encode(violation)));
             return response.build();
         });

@@ -125,7 +125,8 @@ final class Services implements AutoCloseable {
         var host = parts.keep(new AdapterHost(
                 adapters,
                 config.adapters(),
-                new AdapterHost.Services(models, targets, store, store.generation(), config.credentials())));
+                new AdapterHost.Services(
+                        models, targets, store, store.generation(), config.credentials(), store::confirmLeadership)));
         var connector = new GnmiConnector(
                 config.credentials(),
                 config.limits().messageBytesMax(),
@@ -134,6 +135,7 @@ final class Services implements AutoCloseable {
         var southbound = new Southbound(
                 store, targets, connector, clock, node.name(), config.limits().reportedLeavesMax());
         standby.handOver(southbound);
+        southbound.serve(transactions);
         plugins.start(report);
 
         var reads = new ReadService(targets, authorizer, audit);

@@ -23,6 +23,7 @@ import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.proto.v1.AdapterFeatures;
+import dev.trimtab.proto.v1.EffectsRequest;
 import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.PreviewRequest;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -73,6 +74,12 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
                 return PreviewAnswer.of(targets.require(request.getPrefix().getTarget())
                         .preview(preview.get().getSet()));
             }
+            Optional<EffectsRequest> effects = SetExtension.effectsRequest(request.getExtensionList());
+            if (effects.isPresent()) {
+                bound(effects.get().getToBefore());
+                bound(effects.get().getChange());
+                return targets.begin(request.getPrefix().getTarget()).effects(effects.get());
+            }
             Optional<InspectRequest> inspection = SetExtension.inspectRequest(request.getExtensionList());
             if (inspection.isPresent()) {
                 return InspectAnswer.of(targets.begin(request.getPrefix().getTarget()), inspection.get());
@@ -118,6 +125,10 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
         var features = AdapterFeatures.newBuilder()
                 .setEachTransaction(targets.wantsEachTransaction())
                 .setInspect(targets.hasInspector())
+                .setEffects(targets.effectAnalyzer().isPresent())
+                .setDefersEffects(targets.effectAnalyzer()
+                        .filter(EffectAnalyzer::defersEffects)
+                        .isPresent())
                 .setPreview(true);
         return response.addExtension(SetExtension.of(features.build())).build();
     }

@@ -6,9 +6,11 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.v1.ChangeMarks;
+import dev.trimtab.proto.v1.EffectsRequest;
 import dev.trimtab.proto.v1.Reminder;
-import dev.trimtab.proto.v1.Transaction;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ final class AdapterTarget {
     private final Acceptances.OfTarget file;
     private final Backend backend;
     private final ConfigurationWriter writer;
+    private final Optional<EffectAnswers> effects;
     /** Fair: a Set whose client has given it up must not overtake the one that came after it. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
@@ -46,6 +49,7 @@ final class AdapterTarget {
         this.file = file;
         this.backend = backend;
         this.writer = new ConfigurationWriter(tree.served());
+        this.effects = backend.effectAnalyzer().map(analyzer -> new EffectAnswers(id, tree, writer, analyzer));
         this.term = term;
     }
 
@@ -116,9 +120,15 @@ final class AdapterTarget {
                 remember(request, reminder.get());
             }
             TargetTree.Candidate candidate = tree.candidate(request);
-            apply(writer.write(candidate.root()), request);
+            ChangeMarks marks =
+                    SetExtension.changeMarks(request.getExtensionList()).orElse(ChangeMarks.getDefaultInstance());
+            backend.apply(
+                    id,
+                    writer.write(candidate.root()),
+                    new ChangeInfo(transaction(request), marks.getUndo(), marks.getUnconfirmed()));
             file.write(term, request, candidate::json);
             candidate.commit();
+            effects.ifPresent(answers -> answers.accepted(marks.getName()));
             hasConfiguration = true;
             knowsItsPast = true;
             log.atInfo().addKeyValue("target", id).addKeyValue("term", term).log("configuration accepted");
@@ -127,18 +137,20 @@ final class AdapterTarget {
         }
     }
 
-    private void apply(Configuration configuration, SetRequest request) throws BackendException {
-        Transaction given = SetExtension.transaction(request.getExtensionList()).orElse(null);
-        if (given == null) {
-            backend.apply(id, configuration);
-        } else {
-            Instant time = Instant.ofEpochSecond(
-                    given.getTime().getSeconds(), given.getTime().getNanos());
-            backend.apply(
-                    id,
-                    configuration,
-                    new TransactionInfo(given.getNumber(), given.getAuthor(), given.getComment(), time));
-        }
+    private static Optional<TransactionInfo> transaction(SetRequest request) {
+        return SetExtension.transaction(request.getExtensionList())
+                .map(given -> new TransactionInfo(
+                        given.getNumber(),
+                        given.getAuthor(),
+                        given.getComment(),
+                        Instant.ofEpochSecond(
+                                given.getTime().getSeconds(), given.getTime().getNanos())));
+    }
+
+    /** What a change destroys. Does not wait for a Set. */
+    GetResponse effects(EffectsRequest request) {
+        return effects.orElseThrow(() -> new Failure.Unsupported("the adapter names no effects").asException())
+                .answer(request);
     }
 
     /** What a Set would change at the systems. Changes nothing. */

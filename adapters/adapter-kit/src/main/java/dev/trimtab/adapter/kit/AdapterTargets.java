@@ -133,6 +133,10 @@ final class AdapterTargets {
         }
     }
 
+    Optional<EffectAnalyzer> effectAnalyzer() {
+        return backend.effectAnalyzer();
+    }
+
     boolean hasInspector() {
         return backend.inspector().isPresent();
     }

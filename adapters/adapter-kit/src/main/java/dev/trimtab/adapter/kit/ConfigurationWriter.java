@@ -30,7 +30,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Makes JSON of the configurations of one target, one after the other, and of each only what changed: an entry of an outermost list that is
- * the same as before keeps its JSON. Not thread-safe.
+ * the same as before keeps its JSON. Thread-safe.
  */
 final class ConfigurationWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -46,7 +46,7 @@ final class ConfigurationWriter {
         this.served = served;
     }
 
-    Configuration write(@Nullable NormalizedNode root) {
+    synchronized Configuration write(@Nullable NormalizedNode root) {
         return new Configuration(
                 root == null
                         ? JsonNodeFactory.instance.objectNode()

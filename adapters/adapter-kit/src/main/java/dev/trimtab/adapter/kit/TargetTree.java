@@ -28,6 +28,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 import org.opendaylight.yangtools.yang.data.tree.api.ModificationType;
 
@@ -127,6 +128,17 @@ final class TargetTree {
             var violation = new Violation(Path.ROOT, "structure", null, String.valueOf(e.getMessage()), null);
             throw new Failure.Invalid(target, List.of(violation)).asException();
         }
+    }
+
+    DataTreeSnapshot snapshot() {
+        return tree.takeSnapshot();
+    }
+
+    /** What a request makes of any configuration. It is not validated: the server has done that. */
+    DataTreeSnapshot unchecked(DataTreeSnapshot base, SetRequest request) {
+        var draft = new TreeDraft(base.newModification());
+        requireNone(Operations.apply(request, served.model(), draft));
+        return TreeEdits.after(draft.finish());
     }
 
     ServedModel served() {

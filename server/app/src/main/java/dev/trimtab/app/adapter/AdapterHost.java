@@ -7,6 +7,8 @@ import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.Adapter;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.AdapterModel;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.AdapterAccess;
@@ -62,7 +64,13 @@ public final class AdapterHost implements AutoCloseable {
      * @param generation see {@link Storage#generation}
      * @param credentials has the folders of credentials
      */
-    public record Services(Models models, Targets targets, RecordStore store, long generation, Path credentials) {}
+    public record Services(
+            Models models,
+            Targets targets,
+            RecordStore store,
+            long generation,
+            Path credentials,
+            Runnable confirmLeadership) {}
 
     public AdapterHost(Adapters adapters, AdapterConfig config, Services services) {
         this.adapters = adapters;
@@ -177,7 +185,8 @@ public final class AdapterHost implements AutoCloseable {
                         target -> access(target, settings.name()),
                         target -> embedded(target).map(Embedded::name).collect(Collectors.toSet()),
                         new RecordStorage(services.store(), name, services.generation()),
-                        config.cache().resolve(name));
+                        config.cache().resolve(name),
+                        AdapterHost.this::requireLeadership);
                 return new AdapterInstance(adapter, context);
             } catch (IllegalArgumentException | IOException | FailureException e) {
                 throw new AdapterException("adapter " + settings.name() + " cannot start: " + e.getMessage(), e);
@@ -260,7 +269,8 @@ public final class AdapterHost implements AutoCloseable {
             Function<TargetId, Access> ofTargets,
             Function<TargetId, Set<String>> adaptersOfTargets,
             Storage storage,
-            Path cacheFolder)
+            Path cacheFolder,
+            Fence fence)
             implements AdapterContext {
         @Override
         public Access access(TargetId target) {
@@ -270,6 +280,14 @@ public final class AdapterHost implements AutoCloseable {
         @Override
         public Set<String> adapters(TargetId target) {
             return adaptersOfTargets.apply(target);
+        }
+    }
+
+    private void requireLeadership() throws BackendUnavailableException {
+        try {
+            services.confirmLeadership().run();
+        } catch (FailureException _) {
+            throw new BackendUnavailableException("this node does not lead the cluster");
         }
     }
 

@@ -70,8 +70,9 @@ final class SetCall {
                 .map(claim -> transactions.arbitration().asMaster(principal, claim, wanted.getDryRun(), change))
                 .orElseGet(change);
         SetResponse.Builder answer = answer(request).setTimestamp(Timestamps.nanos(result.time()));
-        options.map(_ -> outcomes.of(principal, result, wanted))
-                .ifPresent(outcome -> answer.addExtension(SetExtension.of(outcome)));
+        if (options.isPresent() || !result.effects().isEmpty()) {
+            answer.addExtension(SetExtension.of(outcomes.of(principal, result, wanted)));
+        }
         return answer.build();
     }
 

@@ -43,17 +43,26 @@ final class SetOutcomes {
         boolean waits = (options.getSynchronous() || options.getUndoIfRefused()) && result.index() > 0;
         List<TargetResult> answers =
                 waits ? await(result, wait(options), options.getUndoIfRefused() ? principal : null) : List.of();
-        var outcome = withAllocated(result).setTransaction(result.index());
+        var outcome = begin(result).setTransaction(result.index());
         addTargets(outcome, result, answers);
         return outcome.build();
     }
 
-    private static SetOutcome.Builder withAllocated(CommitResult result) {
+    /** What a dry run and a commit both tell. */
+    private static SetOutcome.Builder begin(CommitResult result) {
         var outcome = SetOutcome.newBuilder();
         result.allocated()
                 .forEach(one -> outcome.addAllocatedBuilder()
                         .setPath(GnmiPaths.encode(one.path()))
                         .setValue(one.value()));
+        result.effects()
+                .forEach(effect -> outcome.addEffectsBuilder()
+                        .setTarget(effect.target().value())
+                        .setBackend(effect.backend())
+                        .setSystem(effect.system())
+                        .setKind(effect.kind().toString())
+                        .setPath(effect.path().toString())
+                        .setText(effect.text()));
         return outcome;
     }
 
@@ -101,7 +110,7 @@ final class SetOutcomes {
     }
 
     private SetOutcome preview(CommitResult result) {
-        var outcome = withAllocated(result);
+        var outcome = begin(result);
         addTargets(outcome, result, List.of());
         new TreeMap<>(result.targets())
                 .forEach((target, change) -> change.migrated()

@@ -25,6 +25,8 @@ import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.proto.v1.AdapterFeatures;
+import dev.trimtab.proto.v1.ChangeMarks;
+import dev.trimtab.proto.v1.EffectsRequest;
 import dev.trimtab.proto.v1.PreviewRequest;
 import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
@@ -184,6 +186,14 @@ final class GnmiBackend implements Backend {
                             .setNanos(time.getNano()))
                     .build()));
         }
+        BackendChange.Marks marks = change.marks();
+        if (marks != null) {
+            request.addExtension(SetExtension.of(ChangeMarks.newBuilder()
+                    .setName(marks.name())
+                    .setUndo(marks.isUndo())
+                    .setUnconfirmed(marks.isUnconfirmed())
+                    .build()));
+        }
         if (withTerm) {
             request.addExtension(Extension.newBuilder()
                     .setMasterArbitration(MasterArbitration.newBuilder()
@@ -267,7 +277,8 @@ final class GnmiBackend implements Backend {
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .capabilities(CapabilityRequest.getDefaultInstance());
             features = SetExtension.features(answer.getExtensionList())
-                    .map(told -> new Features(told.getEachTransaction(), told.getPreview()))
+                    .map(told -> new Features(
+                            told.getEachTransaction(), told.getPreview(), told.getEffects(), told.getDefersEffects()))
                     .orElse(Features.NONE);
             inspects = SetExtension.features(answer.getExtensionList())
                     .filter(AdapterFeatures::getInspect)
@@ -309,6 +320,19 @@ final class GnmiBackend implements Backend {
         } catch (StatusRuntimeException e) {
             throw translated(e);
         }
+    }
+
+    @Override
+    public Optional<List<SystemEffect>> effects(
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        return new GnmiEffects(connection)
+                .ask(EffectsRequest.newBuilder()
+                        .setBase(base)
+                        .setToBefore(request(toBefore, false))
+                        .setChange(request(change, false))
+                        .setUndo(isUndo)
+                        .build());
     }
 
     @Override

@@ -3432,6 +3432,7 @@ components:
               message: {type: string}
               error-app-tag: {type: string}
         conflicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetConflict'}}
+        effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do that an undo cannot repair; left out where there is nothing.'}
         previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: 'What adapters would do, as in a dry run; left out where none tells.'}
         valid: {type: boolean, description: Whether there are no violations.}
     ChangeSetConflict:

@@ -16,7 +16,12 @@ final class NoAdapters {
             new Adapters(),
             new AdapterConfig(Path.of("none"), Map.of()),
             new AdapterHost.Services(
-                    TestModels.all(), new Targets(new ChangeFeed(16)), ConfigStore.inMemory(), 0, Path.of("none")));
+                    TestModels.all(),
+                    new Targets(new ChangeFeed(16)),
+                    ConfigStore.inMemory(),
+                    0,
+                    Path.of("none"),
+                    () -> {}));
 
     private NoAdapters() {}
 }

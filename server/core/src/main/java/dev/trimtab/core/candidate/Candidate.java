@@ -6,9 +6,13 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,6 +23,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /**
  * What one command would make of the targets it names, not yet committed.
@@ -64,6 +69,20 @@ public record Candidate(
         public TargetChange change() {
             return new TargetChange(
                     tree().served().model().id(), base().revision().next(), edits, migrated);
+        }
+
+        /** The configuration that it builds on, without the transaction and time of that. */
+        public TargetSnapshot before() {
+            return snapshot(base().revision(), ground.snapshot());
+        }
+
+        /** The configuration that it leads to, likewise. */
+        public TargetSnapshot after() {
+            return snapshot(base().revision().next(), TreeEdits.after(modification));
+        }
+
+        private TargetSnapshot snapshot(Revision revision, DataTreeSnapshot data) {
+            return new TargetSnapshot(tree().target(), tree().served(), revision, 0, Instant.EPOCH, data);
         }
 
         boolean isIdle() {

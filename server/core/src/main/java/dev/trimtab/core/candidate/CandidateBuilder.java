@@ -3,6 +3,7 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.catalog.DenyCheck;
+import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.plugin.Plugin;
@@ -20,6 +21,7 @@ import dev.trimtab.engine.tree.TreeFootprint;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.Link;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
@@ -313,7 +315,37 @@ public final class CandidateBuilder {
         targets.follow(system.edits(), after, byTarget);
         targets.removed().forEach(this::clear);
         failIfInvalid(TargetId.SYSTEM);
+        targets.removed().forEach(tree -> refuseDeletionOfProtected(tree, system));
+        failIfInvalid(TargetId.SYSTEM);
         pending.answers().requireAll(); // the rest of the candidate builds on what a migration makes
+    }
+
+    /** An adapter that deletes a removed target's objects must not get past the model's protection. */
+    private void refuseDeletionOfProtected(WorkingTree removed, Candidate.Part system) {
+        Candidate.Part emptied = parts.get(removed.target());
+        boolean deletes = new TargetCatalog(system.tree().served())
+                .find(removed.target(), system.tip().getRootNode().dataBefore()).stream()
+                        .flatMap(settings -> settings.backends().values().stream())
+                        .anyMatch(backend -> backend.deletesOnRemoval());
+        Plugin plugin = plugins.find(removed.served().model().id()).orElse(null);
+        if (!deletes || plugin == null || emptied == null) {
+            return;
+        }
+        var question = PluginValidation.of(plugin, pending.command(), emptied);
+        if (question.change().changed().isEmpty()) {
+            return;
+        }
+        pending.answers().find(question).stream()
+                .flatMap(List::stream)
+                .filter(violation -> violation.rule().equals(ProposedChange.PROTECTED))
+                .findAny()
+                .ifPresent(_ -> violations.add(new Violation(
+                        Path.parse("/system/targets/target[name=" + removed.target() + "]"),
+                        ProposedChange.PROTECTED,
+                        null,
+                        "target " + removed.target() + " has protected objects, which its removal would delete;"
+                                + " first clear their protection, or have its backends keep their objects",
+                        null)));
     }
 
     /** What a target that goes leaves behind is no configuration, and breaks no rule. */

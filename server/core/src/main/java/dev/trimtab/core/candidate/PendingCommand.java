@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -21,6 +22,7 @@ import java.util.function.BooleanSupplier;
  * @param abandoned whether nobody waits for the result any more
  * @param result fails with {@link UnansweredException} when the candidate has further questions, and with {@link dev.trimtab.core.commit.OvertakenException}
  *     when it has to be built again
+ * @param parts gets what its candidate changes, before the result
  */
 public record PendingCommand(
         Command command,
@@ -29,7 +31,20 @@ public record PendingCommand(
         Answers answers,
         BooleanSupplier abandoned,
         CompletableFuture<CommitResult> result,
-        Stopwatch stopwatch) {
+        Stopwatch stopwatch,
+        AtomicReference<Map<TargetId, Candidate.Part>> parts) {
+    /** A command that has not been built yet. */
+    public PendingCommand(
+            Command command,
+            IdempotencyKey key,
+            Map<TargetId, DecodedSteps> decoded,
+            Answers answers,
+            BooleanSupplier abandoned,
+            CompletableFuture<CommitResult> result,
+            Stopwatch stopwatch) {
+        this(command, key, decoded, answers, abandoned, result, stopwatch, new AtomicReference<>(Map.of()));
+    }
+
     /** A command whose stages nobody looks at. */
     public PendingCommand(
             Command command,

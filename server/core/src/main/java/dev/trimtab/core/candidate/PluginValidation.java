@@ -56,7 +56,7 @@ record PluginValidation(Plugin plugin, Principal by, TargetId target, ProposedCh
                 plugin,
                 command.principal(),
                 part.tree().target(),
-                new ProposedChange(changed, context, command.isUndo()));
+                new ProposedChange(changed, context, command.isUndo(), command.undo() == Command.Undo.AUTOMATIC));
     }
 
     /** A context path with the changed node's keys in the leading elements that ask for them. */

@@ -74,6 +74,10 @@ public final class WorkingTree {
             this.indexes = indexes;
         }
 
+        DataTreeSnapshot snapshot() {
+            return snapshot;
+        }
+
         public Base base() {
             return base;
         }

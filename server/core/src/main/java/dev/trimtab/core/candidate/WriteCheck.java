@@ -30,6 +30,11 @@ public interface WriteCheck {
      */
     List<RecordChange> check(Write write);
 
+    /** Whether it is also called for the undo of a commit that was not confirmed. It must not refuse that. */
+    default boolean seesEveryCommand() {
+        return false;
+    }
+
     /** Called on the caller's thread when a command has been refused, for whatever reason. Returns what the caller is told. */
     default FailureException refused(Command command, FailureException refusal) {
         return refusal;

@@ -13,23 +13,34 @@ import java.util.Map;
  * @param time when it was committed
  * @param targets the targets it changed; empty when nothing changed
  * @param allocated the values of its allocations, in their order, as far as the principal may read them
+ * @param effects what it does that an undo cannot repair; empty in the answer to a repeated request
  */
-public record CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets, List<Allocated> allocated) {
+public record CommitResult(
+        long index,
+        Instant time,
+        Map<TargetId, TargetChange> targets,
+        List<Allocated> allocated,
+        List<DestructiveEffect> effects) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
+        effects = List.copyOf(effects);
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
-        this(index, time, targets, List.of());
+        this(index, time, targets, List.of(), List.of());
     }
 
     public CommitResult withAllocated(List<Allocated> values) {
-        return new CommitResult(index, time, targets, values);
+        return new CommitResult(index, time, targets, values, effects);
     }
 
     public CommitResult withTargets(Map<TargetId, TargetChange> others) {
-        return new CommitResult(index, time, others, allocated);
+        return new CommitResult(index, time, others, allocated, effects);
+    }
+
+    public CommitResult withEffects(List<DestructiveEffect> others) {
+        return new CommitResult(index, time, targets, allocated, others);
     }
 
     /** The revision a target came to; for a dry run, would have come to. */

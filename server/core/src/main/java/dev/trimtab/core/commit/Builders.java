@@ -59,9 +59,13 @@ final class Builders {
             Instant now = clock.instant();
             var write = new WriteCheck.Write(pending.command(), candidate.parts(), system, now);
             List<RecordChange> records = new ArrayList<>(pending.command().records());
-            if (!pending.command().undoesPendingCommit()) {
-                checks.forEach(check -> records.addAll(check.check(write)));
+            boolean isExempt = pending.command().undoesPendingCommit();
+            for (WriteCheck check : checks) {
+                if (!isExempt || check.seesEveryCommand()) {
+                    records.addAll(check.check(write));
+                }
             }
+            pending.parts().set(candidate.parts());
             if (!pending.command().dryRun() && candidate.changesAnything()) {
                 pending.stopwatch().validated();
                 return Optional.of(Built.of(candidate, records, now));

@@ -7,11 +7,14 @@ import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Remark;
 import dev.trimtab.core.southbound.drift.Adoption;
 import dev.trimtab.core.southbound.drift.DriftWatch;
 import dev.trimtab.core.southbound.reconcile.Backlog;
+import dev.trimtab.core.southbound.reconcile.EffectQuery;
 import dev.trimtab.core.southbound.reconcile.Holdings;
 import dev.trimtab.core.southbound.reconcile.LateSets;
 import dev.trimtab.core.southbound.reconcile.Mastership;
@@ -29,8 +32,10 @@ import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +46,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
 final class BackendController implements Controller {
+    private static final Duration START_POLL = Duration.ofMillis(10);
+
     private final BackendId id;
     private final TargetSettings settings;
     private final ConnectionSettings connection;
@@ -60,6 +67,7 @@ final class BackendController implements Controller {
             Holdings holdings,
             Results results,
             Releases releases,
+            RevisionMarks marks,
             LongFunction<Optional<CommittedTransaction>> log,
             InitialSync initialSync,
             Adoption adoption,
@@ -102,6 +110,41 @@ final class BackendController implements Controller {
     /** Empty unless it runs an adapter that gives previews. */
     Optional<Previewer> previewer() {
         return Optional.ofNullable(previewer).filter(Previewer::isOffered);
+    }
+
+    /** False if it is known to drive a device, or an adapter that destroys nothing. Answers at once. */
+    boolean mayHaveEffects() {
+        Previewer running = previewer;
+        Backend.Features features =
+                running == null ? Backend.Features.NONE : running.backend().features();
+        return features.equals(Backend.Features.NONE) ? connection.adapter() != null : features.hasEffects();
+    }
+
+    /** The adapter, once it has told its features. Waits only for one that is starting inside the server. */
+    EffectQuery awaitAdapter(Duration longest) throws BackendRefusedException, BackendUnavailableException {
+        long deadline = System.nanoTime() + longest.toNanos();
+        try {
+            while (isStarting() && deadline - System.nanoTime() > 0) {
+                Thread.sleep(START_POLL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        Previewer running = previewer;
+        if (running == null || running.backend().session() == 0) {
+            throw new BackendUnavailableException("the adapter is not running");
+        }
+        running.backend().modules();
+        return new EffectQuery(running.backend(), running.held());
+    }
+
+    private boolean isStarting() {
+        Previewer running = previewer;
+        return connection.adapter() != null
+                && !backlog.isClosed()
+                && (running == null
+                        || (running.backend().session() == 0
+                                && running.backend().problem().isEmpty()));
     }
 
     /** Empty until it runs. */
@@ -155,6 +198,7 @@ final class BackendController implements Controller {
                 report,
                 accounting,
                 shared.releases(),
+                shared.marks(),
                 shared.log(),
                 shared.clock(),
                 shared.observer());

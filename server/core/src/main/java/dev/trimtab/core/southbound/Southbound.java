@@ -29,6 +29,8 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -67,6 +69,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final StateReports reports;
     private final Holdings holdings;
     private final Releases releases;
+    private final RevisionMarks marks;
     private final LongFunction<Optional<CommittedTransaction>> log;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
@@ -117,6 +120,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.results = new Results(store, outcomes);
         this.reports = new StateReports(targets, clock);
         this.holdings = new Holdings(store, targets);
+        this.marks = new RevisionMarks(store, targets);
         this.log = store::transaction;
         this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
     }
@@ -153,6 +157,12 @@ public final class Southbound implements Backends, AutoCloseable {
     /** Says who hears of each change that is sent; called before {@link #start}. */
     public void observe(ApplyObserver by) {
         observer = by;
+    }
+
+    /** Tells the transaction service the destructive effects of its commands; called before {@link #start}. */
+    public void serve(TransactionService transactions) {
+        transactions.askForEffects(new BackendEffects(targets, this::backends));
+        releases.awaitLogWith(transactions::awaitLog);
     }
 
     /** Says who makes transactions of what backends have; called before {@link #start}. */
@@ -325,6 +335,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 holdings,
                 results,
                 releases,
+                marks,
                 log,
                 initialSync,
                 (target, present, operations) -> adoption.commit(target, present, operations),

@@ -1,10 +1,12 @@
 package dev.trimtab.core.transaction;
 
+import com.google.common.collect.Lists;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import java.util.List;
@@ -14,7 +16,17 @@ record CommandAudit(Audit audit) {
     void done(Command command, AuditEvent.Action action, CommitResult result) {
         if (!command.dryRun()) {
             record(command, action, Outcome.DONE, result.index());
+            for (List<DestructiveEffect> some : Lists.partition(result.effects(), AuditEvent.WHAT_MAX)) {
+                List<String> what = some.stream().map(CommandAudit::words).toList();
+                audit.record(
+                        new AuditEvent(command.principal(), action, what, what.size(), Outcome.DONE, result.index()));
+            }
         }
+    }
+
+    private static String words(DestructiveEffect effect) {
+        String system = effect.system().isEmpty() ? effect.backend() : effect.system();
+        return "destructive effect of " + effect.target() + " at " + system + ": " + effect.text();
     }
 
     /** @param hidden whether the policy hides what the command names, so that it is answered as if it did not exist */

@@ -1,5 +1,7 @@
 package dev.trimtab.core.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.authz.Action;
@@ -21,6 +23,7 @@ import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
@@ -96,6 +99,7 @@ public final class TransactionService implements AutoCloseable {
     private final CommitThread queue;
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
+    private final DestructiveEffects effects;
     private volatile CommitObserver observer = (_, _, _) -> {};
 
     public TransactionService(
@@ -140,7 +144,9 @@ public final class TransactionService implements AutoCloseable {
         this.queue = new CommitThread(committer, settings);
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer);
+        this.effects = new DestructiveEffects(targets, authorizer);
         committer.checks().add(confirmedCommits.locks());
+        committer.checks().add(new RevisionMarks(store, targets));
     }
 
     /** The commits that wait for their confirmation. */
@@ -205,6 +211,11 @@ public final class TransactionService implements AutoCloseable {
         observer = by;
     }
 
+    /** Says who knows the destructive effects of changes. */
+    public void askForEffects(EffectSource source) {
+        effects.askOf(source);
+    }
+
     /** Adds a check that every later command has to pass. */
     public void addCheck(WriteCheck check) {
         committer.checks().add(check);
@@ -245,7 +256,7 @@ public final class TransactionService implements AutoCloseable {
             observer.answered(stopwatch.stages(), result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
-            return result;
+            return withVisibleEffects(command, result);
         } catch (FailureException e) {
             FailureException refusal = e;
             for (WriteCheck check : committer.checks()) {
@@ -255,6 +266,12 @@ public final class TransactionService implements AutoCloseable {
             audit.failed(command, action, refusal.failure(), isHidden(command));
             throw failures.of(command.principal(), refusal);
         }
+    }
+
+    private CommitResult withVisibleEffects(Command command, CommitResult result) {
+        return result.effects().isEmpty()
+                ? result
+                : result.withEffects(effects.seenBy(command.principal(), result.effects()));
     }
 
     private boolean isHidden(Command command) {
@@ -275,7 +292,7 @@ public final class TransactionService implements AutoCloseable {
     CommitResult commitUndo(Command command) {
         CommitResult result = carryOut(command, Map.of(), IdempotencyKey.NONE, () -> false, new Stopwatch());
         audit.done(command, AuditEvent.Action.ROLLBACK, result);
-        return result;
+        return withVisibleEffects(command, result);
     }
 
     private CommitResult carryOut(
@@ -286,13 +303,17 @@ public final class TransactionService implements AutoCloseable {
             Stopwatch stopwatch) {
         stopwatch.authorized();
         Revision base = revision(command);
+        Map<TargetId, List<DestructiveEffect>> removals = effects.ofPossibleRemovals(command);
         Answers answers = Answers.none();
         for (int i = 0; i <= settings.preparationsMax(); i++) {
             var pending =
                     new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>(), stopwatch);
             try {
                 CommitResult committed = queue.commit(pending);
-                CommitResult result = committed.withAllocated(allocated.of(command, committed.targets()));
+                CommitResult result = committed
+                        .withAllocated(allocated.of(command, committed.targets()))
+                        .withEffects(effects.of(
+                                command, requireNonNull(pending.parts().get()), removals));
                 return command.dryRun() ? result.withTargets(dryRuns.of(command, result.targets())) : result;
             } catch (UnansweredException e) {
                 if (abandoned.getAsBoolean()) {
@@ -368,6 +389,11 @@ public final class TransactionService implements AutoCloseable {
             }
         }
         throw new Failure.Unavailable("the preview", Duration.ofSeconds(1)).asException();
+    }
+
+    /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
+    public List<DestructiveEffect> effects(Principal principal, Preview preview) {
+        return effects.seenBy(principal, effects.of(preview));
     }
 
     /** Whether a preview would still come to the same, as far as the configurations decide it. */

@@ -19,6 +19,7 @@ import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.TargetId;
@@ -89,6 +90,7 @@ class RemovedTargetTest {
                     report,
                     new Accounting(report),
                     releases,
+                    new RevisionMarks(server.store(), server.targets()),
                     server.store()::transaction,
                     Clock.systemUTC(),
                     ApplyObserver.NONE);

@@ -125,6 +125,7 @@ public final class ChangeSetResource {
         Review review = sets.review(principal, id(ctx));
         ObjectNode body = ChangeSetJson.review(review);
         if (review.mistakes().isEmpty()) {
+            changes.addEffects(principal, review.preview(), body);
             changes.addPreviews(principal, review.preview().changes(), body);
             Map<String, Set<String>> needs = approvals.needs(principal, review.set());
             if (!needs.isEmpty()) {

@@ -13,7 +13,9 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.southbound.BackendPreview;
@@ -203,6 +205,22 @@ public final class Changes {
         });
     }
 
+    /** Adds the destructive effects of a change set that is valid. */
+    void addEffects(Principal principal, Preview preview, ObjectNode body) {
+        addEffects(services.transactions().effects(principal, preview), body);
+    }
+
+    private static void addEffects(List<DestructiveEffect> effects, ObjectNode body) {
+        effects.forEach(effect -> body.withArrayProperty("effects")
+                .addObject()
+                .put("target", effect.target().value())
+                .put("backend", effect.backend())
+                .put("system", effect.system())
+                .put("kind", effect.kind().toString())
+                .put("path", effect.path().toString())
+                .put("text", effect.text()));
+    }
+
     private List<TargetResult> await(Context ctx, CommitResult result, Duration wait, WriteOptions options) {
         ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
         BackendService.Awaited awaited = services.backendService().await(result, wait, null);
@@ -233,6 +251,7 @@ public final class Changes {
         }
         body.put("changed", !result.targets().isEmpty())
                 .put("time", result.time().toString());
+        addEffects(result.effects(), body);
         body.set("targets", targets);
         result.allocated()
                 .forEach(one -> body.withArrayProperty("allocated")

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.backend;
 
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import java.util.List;
@@ -58,9 +59,19 @@ public interface Backend extends AutoCloseable {
      */
     default void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {}
 
-    /** What an adapter asks for and offers. */
-    record Features(boolean wantsEachTransaction, boolean hasPreview) {
+    /**
+     * What an adapter asks for and offers.
+     *
+     * @param hasEffects whether it names destructive effects
+     * @param defersEffects whether it applies an unconfirmed change without them
+     */
+    record Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
         public static final Features NONE = new Features(false, false);
+
+        /** Of an adapter that destroys nothing. */
+        public Features(boolean wantsEachTransaction, boolean hasPreview) {
+            this(wantsEachTransaction, hasPreview, false, false);
+        }
     }
 
     /** What the backend said when it told its {@link #modules} last. Answers at once. */
@@ -79,6 +90,22 @@ public interface Backend extends AutoCloseable {
     default List<SystemPreview> preview(BackendChange change)
             throws BackendRefusedException, BackendUnavailableException {
         return List.of();
+    }
+
+    /** A destructive effect at one system behind an adapter. */
+    record SystemEffect(String system, DestructiveEffect.Kind kind, Path path, String text) {}
+
+    /**
+     * What a change destroys. Has no side effects, does not wait for a change that is being made, and may be asked from any thread.
+     *
+     * @param base the name that a configuration had in its {@link BackendChange.Marks}; empty for an empty configuration
+     * @param toBefore leads from the base to the configuration before the change
+     * @return empty if the adapter does not remember the base
+     */
+    default Optional<List<SystemEffect>> effects(
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        return Optional.of(List.of());
     }
 
     /** Present for an adapter that reads its systems in the terms of the model; known as {@link #features} are. */

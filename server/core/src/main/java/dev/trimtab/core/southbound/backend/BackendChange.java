@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param term fencing number of the server that sends it; a backend refuses a lower one than it has seen
  * @param reminder null unless the backend is an adapter that is this server's alone
  * @param origin null unless the backend asks for each transaction
+ * @param marks null unless the backend is an adapter
  */
 public record BackendChange(
         long term,
@@ -18,7 +19,14 @@ public record BackendChange(
         List<Replacement> replacements,
         List<Update> updates,
         @Nullable Reminder reminder,
-        @Nullable Origin origin) {
+        @Nullable Origin origin,
+        @Nullable Marks marks) {
+    /**
+     * What an adapter must know to destroy nothing by accident. Source: ADR 86.
+     *
+     * @param name of the configuration that the change leads to
+     */
+    public record Marks(String name, boolean isUndo, boolean isUnconfirmed) {}
 
     /** The transaction that led to a change. */
     public record Origin(long transaction, String author, String comment, Instant time) {}
@@ -53,15 +61,19 @@ public record BackendChange(
 
     /** A change without a reminder. */
     public BackendChange(long term, List<Path> deletes, List<Replacement> replacements, List<Update> updates) {
-        this(term, deletes, replacements, updates, null, null);
+        this(term, deletes, replacements, updates, null, null, null);
     }
 
     public BackendChange with(Reminder other) {
-        return new BackendChange(term, deletes, replacements, updates, other, origin);
+        return new BackendChange(term, deletes, replacements, updates, other, origin, marks);
     }
 
     public BackendChange with(Origin other) {
-        return new BackendChange(term, deletes, replacements, updates, reminder, other);
+        return new BackendChange(term, deletes, replacements, updates, reminder, other, marks);
+    }
+
+    public BackendChange with(Marks other) {
+        return new BackendChange(term, deletes, replacements, updates, reminder, origin, other);
     }
 
     public boolean isEmpty() {

@@ -23,6 +23,7 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -51,6 +52,9 @@ public final class Reconciler implements Runnable {
     private static final Duration RETRY_FIRST = Duration.ofMillis(200);
     private static final Duration RETRY_MAX = Duration.ofSeconds(10);
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
+    private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
+    private static final String UNCONFIRMED =
+            "the change has destructive effects, so this backend gets it when its commit is confirmed";
     private static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
     private final BackendId id;
@@ -75,6 +79,7 @@ public final class Reconciler implements Runnable {
     private final AdapterSession adapter;
     private final AdapterResults adapterResults;
     private final TransactionSequence sequence;
+    private final ConfirmationGate gate;
     private final ApplyObserver observer;
 
     /** What the backend confirmed in the present session; null when that is not known. */
@@ -119,6 +124,7 @@ public final class Reconciler implements Runnable {
         this.onApplied = onApplied;
         this.compare = compare;
         this.sequence = new TransactionSequence(context, backend, backlog);
+        this.gate = new ConfirmationGate(context, backend);
         this.adapterResults = new AdapterResults(context);
         this.adapter = new AdapterSession(context, backend, adapterResults);
     }
@@ -135,6 +141,7 @@ public final class Reconciler implements Runnable {
             StateReport report,
             Accounting accounting,
             Releases releases,
+            RevisionMarks marks,
             LongFunction<Optional<CommittedTransaction>> log,
             InstantSource clock,
             ApplyObserver observer) {}
@@ -175,6 +182,9 @@ public final class Reconciler implements Runnable {
         }
         Instant now = clock.instant();
         long wait = reconcile(intended, now);
+        if (wait == 0 && gate.isDeferring()) {
+            wait = CONFIRMATION_POLL.toMillis();
+        }
         long untilDue = lateSets.nextDue(now)
                 .map(due -> Duration.between(now, due).toMillis() + 1)
                 .orElse(0L);
@@ -196,7 +206,7 @@ public final class Reconciler implements Runnable {
         TargetSnapshot to = waiting.newest();
         if (to == null || to.revision().compareTo(from.revision()) <= 0) {
             backlog.confirmed(from.revision());
-            return 0;
+            return gate.owesConfirmation() ? send(from, waiting, true, now) : 0;
         }
         return send(to, waiting, true, now);
     }
@@ -214,12 +224,22 @@ public final class Reconciler implements Runnable {
         Backlog.Waiting waiting = intended.revision().equals(newest.revision()) ? all : all.upTo(intended);
         Plan plan;
         try {
+            BackendChange.Marks marks = gate.marks(intended).orElse(null);
+            if (marks != null && gate.blocks(intended, marks)) {
+                report.problem(UNCONFIRMED);
+                sequence.mergeWithNext(intended);
+                return CONFIRMATION_POLL.toMillis();
+            }
             plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
-            if (!plan.change().isEmpty() || keepsPartOfRefused()) {
+            if (!plan.change().isEmpty() || keepsPartOfRefused() || gate.isDeferring()) {
                 if (!maySend(intended, plan.change())) {
                     return 0;
                 }
-                observedSet(intended, sequence.attributed(plan.change(), intended), waiting.steps());
+                BackendChange change = sequence.attributed(plan.change(), intended);
+                observedSet(intended, marks == null ? change : change.with(marks), waiting.steps());
+                if (marks != null) {
+                    gate.accepted(intended, marks);
+                }
             } else if (applied == null && doubt.isEmpty()) {
                 doubt = "there was nothing to send, and the backend has not been compared yet";
             }
@@ -371,7 +391,7 @@ public final class Reconciler implements Runnable {
         noteRefused(intended.transaction(), intended.revision(), refusal);
         report.refused(reason(refusal));
         held.refused();
-        sequence.refused(intended);
+        sequence.mergeWithNext(intended);
         if (!doubt.isEmpty()) {
             compare.run(); // a device that has lost its configuration may refuse a difference for that reason
         }

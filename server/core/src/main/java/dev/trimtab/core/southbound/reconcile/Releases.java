@@ -13,6 +13,7 @@ import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
@@ -50,6 +51,7 @@ public final class Releases implements AutoCloseable {
 
     private final Set<Supervised> workers = ConcurrentHashMap.newKeySet();
     private volatile Supervisor supervisor = new Supervisor();
+    private volatile Runnable awaitLog = () -> {};
     private volatile boolean closed;
 
     /** @param onReleased told of an adapter that has released a target, whose objects another target may be waiting for */
@@ -64,6 +66,11 @@ public final class Releases implements AutoCloseable {
         this.connector = connector;
         this.mastership = mastership;
         this.onReleased = onReleased;
+    }
+
+    /** Says how to wait until the targets are as the log has them. */
+    public void awaitLogWith(Runnable wait) {
+        awaitLog = wait;
     }
 
     /** Goes on with what the last run has not finished. */
@@ -186,7 +193,9 @@ public final class Releases implements AutoCloseable {
         var news = new Semaphore(0);
         try (Backend adapter = connector.connect(removed.target(), removed.connection(), news::release)) {
             for (Duration pause = PAUSE_FIRST; pending(removed).isPresent(); pause = Pauses.after(pause, PAUSE_MAX)) {
-                if (adapter.session() != 0 && tryTell(removed, adapter)) {
+                if (awaitsConfirmation(removed)) {
+                    pause = PAUSE_FIRST;
+                } else if (adapter.session() != 0 && tryTell(removed, adapter)) {
                     return;
                 }
                 if (news.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -194,6 +203,19 @@ public final class Releases implements AutoCloseable {
                 }
             }
         }
+    }
+
+    private boolean awaitsConfirmation(AdapterRecord removed) {
+        return removed.connection().deletesOnRemoval() && new RevisionMarks(store, targets).isLocked(removed.target());
+    }
+
+    /** A target that is back, for example because its removal was not confirmed, keeps its objects. */
+    private boolean deletes(AdapterRecord removed) {
+        if (!removed.connection().deletesOnRemoval()) {
+            return false;
+        }
+        awaitLog.run();
+        return targets.settings(removed.target()).isEmpty();
     }
 
     private boolean tryTell(AdapterRecord removed, Backend adapter) {
@@ -211,7 +233,7 @@ public final class Releases implements AutoCloseable {
 
     private void tell(AdapterRecord removed, Backend adapter) throws BackendUnavailableException {
         try {
-            adapter.release(removed.removalTerm(), removed.connection().deletesOnRemoval());
+            adapter.release(removed.removalTerm(), deletes(removed));
         } catch (BackendRefusedException e) {
             throw new BackendUnavailableException(
                     "the removed target " + removed.target() + " is not released: " + e.getMessage());

@@ -42,8 +42,8 @@ final class TransactionSequence {
                 .orElse(intended);
     }
 
-    /** A later transaction may mend what was refused, so it does not wait. */
-    void refused(TargetSnapshot sent) {
+    /** A later transaction may mend what was refused, or undo what was not confirmed, so it does not wait. */
+    void mergeWithNext(TargetSnapshot sent) {
         raise(sent.revision().next());
         if (backlog.first(least).isPresent()) {
             backlog.signal();

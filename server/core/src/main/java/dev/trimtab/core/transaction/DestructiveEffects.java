@@ -1,0 +1,141 @@
+package dev.trimtab.core.transaction;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.catalog.TargetCatalog;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the destructive effects of commands, and decides who may read them. Thread-safe. Source: ADR 86. */
+final class DestructiveEffects {
+    private static final String HIDDEN = "has an effect that an undo cannot repair, at a place that you may not read";
+
+    private final Targets targets;
+    private final Authorizer authorizer;
+    private volatile @Nullable EffectSource source;
+
+    DestructiveEffects(Targets targets, Authorizer authorizer) {
+        this.targets = targets;
+        this.authorizer = authorizer;
+    }
+
+    void askOf(EffectSource backends) {
+        source = backends;
+    }
+
+    /** The effects of each removal of a target that a command may lead to. Once it is committed, the adapters are gone. */
+    Map<TargetId, List<DestructiveEffect>> ofPossibleRemovals(Command command) {
+        EffectSource backends = source;
+        List<Path> dropped = command.operations().stream()
+                .filter(operation -> operation.target().equals(TargetId.SYSTEM))
+                .filter(operation -> operation instanceof Operation.Delete || operation instanceof Operation.Replace)
+                .map(Operation::path)
+                .toList();
+        if (backends == null || dropped.isEmpty()) {
+            return Map.of();
+        }
+        Map<TargetId, List<DestructiveEffect>> effects = new HashMap<>();
+        for (TargetView view : targets.all()) {
+            TargetId target = view.snapshot().target();
+            if (backends.mayHaveEffects(target) && dropped.stream().anyMatch(path -> mayCover(path, target))) {
+                effects.put(target, backends.ofRemoval(view.snapshot(), command.confirmation() != null));
+            }
+        }
+        return effects;
+    }
+
+    /** Whether a path is at or above a target's entry in {@code system}, as far as its depth and keys tell. */
+    private static boolean mayCover(Path path, TargetId target) {
+        List<PathElement> elements = path.elements();
+        return elements.size() < 3
+                || (elements.size() == 3
+                        && elements.getLast().keys().values().stream()
+                                .allMatch(key -> key.equals(target.value()) || key.equals(PathElement.ANY)));
+    }
+
+    /** @param removals what {@link #ofPossibleRemovals} has said */
+    List<DestructiveEffect> of(
+            Command command, Map<TargetId, Candidate.Part> parts, Map<TargetId, List<DestructiveEffect>> removals) {
+        EffectSource backends = source;
+        if (backends == null || (removals.isEmpty() && parts.keySet().stream().noneMatch(backends::mayHaveEffects))) {
+            return List.of();
+        }
+        Candidate.Part system = parts.get(TargetId.SYSTEM);
+        List<DestructiveEffect> effects = new ArrayList<>();
+        new TreeMap<>(parts).forEach((target, part) -> {
+            if (system != null && !target.equals(TargetId.SYSTEM) && !isConfigured(target, system)) {
+                effects.addAll(removals.getOrDefault(target, List.of()));
+            } else if (backends.mayHaveEffects(target) && part.migrated().isEmpty()) {
+                effects.addAll(backends.ofChange(
+                        part.before(), part.after(), command.isUndo(), command.confirmation() != null));
+            }
+        });
+        return effects;
+    }
+
+    private static boolean isConfigured(TargetId target, Candidate.Part system) {
+        return new TargetCatalog(system.tree().served())
+                .find(target, system.tip().getRootNode().dataAfter())
+                .isPresent();
+    }
+
+    List<DestructiveEffect> of(Preview preview) {
+        EffectSource backends = source;
+        List<DestructiveEffect> effects = new ArrayList<>();
+        new TreeMap<>(preview.targets()).forEach((target, after) -> {
+            TargetSnapshot before =
+                    targets.findLoaded(target).map(TargetView::snapshot).orElse(null);
+            if (backends == null || before == null || !backends.mayHaveEffects(target)) {
+                return;
+            }
+            if (after.isEmpty()) {
+                effects.addAll(backends.ofRemoval(before, false));
+            } else if (after.get().model().equals(before.model())) {
+                effects.addAll(backends.ofChange(before, after.get(), false, false));
+            }
+        });
+        return effects;
+    }
+
+    /** The effects as a principal may know them. Those at places that are hidden become one line for each target. */
+    List<DestructiveEffect> seenBy(Principal principal, List<DestructiveEffect> effects) {
+        return effects.stream()
+                .map(effect -> mayRead(principal, effect)
+                        ? effect
+                        : new DestructiveEffect(
+                                effect.target(), "", "", DestructiveEffect.Kind.UNKNOWN, Path.ROOT, HIDDEN))
+                .distinct()
+                .toList();
+    }
+
+    private boolean mayRead(Principal principal, DestructiveEffect effect) {
+        var decision = authorizer.decide(principal, Action.READ, effect.target());
+        Optional<TargetView> view = targets.findLoaded(effect.target());
+        return decision.allows(Path.ROOT)
+                || view.filter(target -> authorizer
+                                .visibility(
+                                        decision,
+                                        principal,
+                                        effect.target(),
+                                        target.model().root())
+                                .seesAllOf(effect.path()))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.trimtab.core.transaction;
+
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Says which revisions of a target are undos, and which were never confirmed. Adapters delete less for both, so this must be known
+ * whenever a revision is sent, also by the next leader. Thread-safe. Source: ADR 86.
+ *
+ * <p>Each target has a record of its latest undos, which is written in the same entry of the log as the undo.
+ */
+public final class RevisionMarks implements WriteCheck {
+    private static final String PREFIX = "undos/";
+    private static final int KEPT = 100;
+
+    private final RecordStore store;
+    private final Targets targets;
+
+    /** @param cancels whether it takes back the revision before it, which was not confirmed */
+    private record Undo(long revision, boolean cancels) {
+        static Undo parse(String line) {
+            String[] words = line.split(" ", -1);
+            return new Undo(Long.parseLong(words[0]), words[1].equals("cancel"));
+        }
+
+        String line() {
+            return revision + (cancels ? " cancel" : " undo");
+        }
+    }
+
+    public RevisionMarks(RecordStore store, Targets targets) {
+        this.store = store;
+        this.targets = targets;
+    }
+
+    @Override
+    public boolean seesEveryCommand() {
+        return true;
+    }
+
+    @Override
+    public List<RecordChange> check(Write write) {
+        if (!write.command().isUndo() || write.command().dryRun()) {
+            return List.of();
+        }
+        boolean cancels = write.command().undoesPendingCommit();
+        return write.parts().entrySet().stream()
+                .filter(part -> !targets.backends(part.getKey()).isEmpty())
+                .map(part -> add(
+                        part.getKey(),
+                        new Undo(part.getValue().change().revision().value(), cancels)))
+                .toList();
+    }
+
+    private RecordChange add(TargetId target, Undo undo) {
+        Optional<StoredRecord> stored = store.find(PREFIX + target);
+        List<Undo> undos = new ArrayList<>(undos(stored));
+        undos.removeIf(earlier -> earlier.revision() >= undo.revision());
+        undos.add(undo);
+        byte[] value = undos.stream()
+                .skip(Math.max(0, undos.size() - KEPT))
+                .map(Undo::line)
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8);
+        return stored.map(present -> RecordChange.replace(present, value))
+                .orElseGet(() -> RecordChange.create(PREFIX + target, value));
+    }
+
+    private static List<Undo> undos(Optional<StoredRecord> stored) {
+        return stored.stream()
+                .flatMap(record -> new String(record.value(), StandardCharsets.UTF_8).lines())
+                .map(Undo::parse)
+                .toList();
+    }
+
+    /** Whether an undo lies on the way from one revision to a later one. True where that is no longer known. */
+    public boolean hasUndo(TargetId target, Revision from, Revision to) {
+        List<Undo> undos = undos(store.find(PREFIX + target));
+        return from.compareTo(to) < 0
+                && (isForgotten(undos, from)
+                        || undos.stream()
+                                .anyMatch(undo -> undo.revision() > from.value() && undo.revision() <= to.value()));
+    }
+
+    /** Whether a revision waits for its confirmation, or was undone without one. True where that is no longer known. */
+    public boolean isUnconfirmed(TargetId target, Revision revision) {
+        // The lock first: the undo removes it in the entry that adds its mark.
+        boolean isPending = isLocked(target)
+                && targets.find(target)
+                        .filter(view -> view.snapshot().revision().compareTo(revision) > 0)
+                        .isEmpty();
+        List<Undo> undos = undos(store.find(PREFIX + target));
+        return isPending || isForgotten(undos, revision) || undos.contains(new Undo(revision.value() + 1, true));
+    }
+
+    /** Whether a commit that changes, adds or removes the target waits for its confirmation. */
+    public boolean isLocked(TargetId target) {
+        return store.find(CommitRecord.lockKey(target)).isPresent();
+    }
+
+    private static boolean isForgotten(List<Undo> undos, Revision after) {
+        return undos.size() == KEPT && undos.getFirst().revision() > after.value() + 1;
+    }
+}
