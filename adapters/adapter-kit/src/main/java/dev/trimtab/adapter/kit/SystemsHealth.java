@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.Collection;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,8 +8,10 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -153,7 +153,8 @@ public final class SystemsHealth {
         synchronized (this) {
             var known = targets.get(target);
             changed = known != null && known.keySet().retainAll(systems);
-            Optional.ofNullable(leftBehind.get(target)).ifPresent(all -> all.keySet().retainAll(systems));
+            Optional.ofNullable(leftBehind.get(target))
+                    .ifPresent(all -> all.keySet().retainAll(systems));
         }
         if (changed) {
             onChange.accept(target);

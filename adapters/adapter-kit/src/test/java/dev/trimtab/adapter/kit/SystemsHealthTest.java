@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.model.TargetId;
@@ -9,6 +8,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SystemsHealthTest {
@@ -35,7 +35,8 @@ class SystemsHealthTest {
         List<TargetId> told = new ArrayList<>();
         var health = new SystemsHealth(Clock.systemUTC(), told::add);
         health.changed(ACME, LYON, null);
-        List<String> lamps = IntStream.range(100, 300).mapToObj(i -> "lamp " + i).toList();
+        List<String> lamps =
+                IntStream.range(100, 300).mapToObj(i -> "lamp " + i).toList();
 
         health.leftBehind(ACME, LYON, lamps.reversed());
         health.leftBehind(ACME, LYON, lamps);

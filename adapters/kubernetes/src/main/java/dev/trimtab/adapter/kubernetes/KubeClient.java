@@ -22,13 +22,17 @@ import io.fabric8.kubernetes.client.dsl.AnyNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.net.http.HttpClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes objects of any kind as JSON. Thread-safe; calls block for at most 30 seconds, and are not retried.
@@ -121,6 +125,18 @@ public final class KubeClient implements AutoCloseable {
                         .fieldManager(FIELD_MANAGER)
                         .forceConflicts()
                         .serverSideApply()));
+    }
+
+    /** Changes some labels of an object, and nothing else. A null value removes its label. */
+    public void label(KubeKind kind, String namespace, String name, Map<String, @Nullable String> labels)
+            throws BackendException {
+        ObjectNode patch = JSON.createObjectNode();
+        labels.forEach(patch.putObject("metadata").putObject("labels")::put);
+        call(
+                "labelling " + kind.kind() + " '" + name + "'",
+                () -> in(kind, namespace)
+                        .withName(name)
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
     }
 
     /** Empty if there is no such object. */

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ final class ClusterWorker {
 
     private final String name;
     private final Host host;
+    private final Shared shared;
     private final LifecycleSettings settings;
     private final ClusterState state;
     private final Loop loop;
@@ -44,10 +46,11 @@ final class ClusterWorker {
         void report(String cluster, @Nullable String state, @Nullable BackendException failure);
     }
 
-    ClusterWorker(String name, Host host, LifecycleSettings settings) {
+    ClusterWorker(String name, Host host, Shared shared) {
         this.name = name;
         this.host = host;
-        this.settings = settings;
+        this.shared = shared;
+        this.settings = shared.settings();
         this.state = new ClusterState(name);
         this.loop =
                 new Loop("cluster-" + name, this::pass, () -> deployers.values().forEach(Deployer::close));
@@ -115,9 +118,7 @@ final class ClusterWorker {
             for (Destination former : formerPlaces) {
                 clear(former);
             }
-            return wanted == null
-                    ? Observation.NONE
-                    : deployer(wanted.destination()).converge(wanted.destination(), wanted.releases());
+            return wanted == null ? Observation.NONE : converge(wanted);
         } catch (BackendException e) {
             return Observation.failed(e);
         } catch (RuntimeException e) {
@@ -129,19 +130,39 @@ final class ClusterWorker {
         }
     }
 
+    private Observation converge(ClusterPlan wanted) throws BackendException {
+        Deployer deployer = deployer(wanted.destination());
+        Observation seen = deployer.converge(wanted.destination(), wanted.releases());
+        shared.state().leftBehind("cluster", name, deployer.leftBehind());
+        return shared.ledger()
+                .at(name, wanted.destination())
+                .waiting()
+                .filter(_ -> seen.problem() == null)
+                .map(reason -> new Observation(
+                        seen.connection(), seen.observed(), new BackendUnavailableException(reason), seen.releases()))
+                .orElse(seen);
+    }
+
     /** Comes before anything is installed in a new way: two tools must not own one release. */
     private void clear(Destination former) throws BackendException {
-        BackendException problem;
+        ReleaseLedger.At ledger = shared.ledger().at(name, former);
+        BackendException problem = null;
         try {
-            problem = deployer(former).converge(former, List.of()).problem();
+            // A Config Repo may still have a commit with new files on its way.
+            if (!ledger.ids().isEmpty() || former.repo() != null) {
+                problem = deployer(former).converge(former, List.of()).problem();
+            }
         } catch (BackendException e) {
             problem = e;
+        }
+        if (problem == null && !ledger.ids().isEmpty() && !settings.forgotten().contains(name)) {
+            throw new BackendUnavailableException(ledger.waiting().orElse("its releases are being removed"));
         }
         if (problem != null && !settings.forgotten().contains(name)) {
             throw new BackendUnavailableException("its releases are not yet removed through " + former.place() + ": "
                     + problem.reason() + "; if the cluster is gone for good, name it in the option 'forget'");
         }
-        Objects.requireNonNull(deployers.remove(former.place())).close();
+        Optional.ofNullable(deployers.remove(former.place())).ifPresent(Deployer::close);
         host.cleared(name, former);
     }
 

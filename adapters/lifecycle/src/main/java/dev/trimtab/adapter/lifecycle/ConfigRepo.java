@@ -11,6 +11,7 @@ import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Config Repo for all its clusters. Each transaction is one commit, made in the background and in order. The adapter owns the folder
- * {@code CLUSTER/trimtab/TARGET} and touches nothing else. Thread-safe.
+ * One Config Repo for all its clusters. Each transaction is one commit, made in the background and in order. The adapter writes only in the
+ * folder {@code CLUSTER/trimtab/TARGET}, and deletes a file only when the ledger says so. Thread-safe.
  */
 final class ConfigRepo {
     private static final String KIND = "config-repo";
@@ -37,6 +40,8 @@ final class ConfigRepo {
     private final Loop loop;
     private final Deque<Commit> waiting = new ArrayDeque<>();
     private final Map<String, List<ReleaseSpec>> pushed = new HashMap<>();
+    private final Map<String, Set<String>> others = new HashMap<>();
+    private final String place;
     private Destination.Repo repo;
     private @Nullable BackendException failure;
     private boolean isRetired;
@@ -57,6 +62,7 @@ final class ConfigRepo {
 
     ConfigRepo(Destination destination, Shared shared) {
         this.repo = Objects.requireNonNull(destination.repo());
+        this.place = destination.place();
         this.shared = shared;
         this.loop = new Loop("config-repo-" + repo.name(), this::pass, this::disconnect);
     }
@@ -73,10 +79,28 @@ final class ConfigRepo {
         loop.wake();
     }
 
-    /** Why the repository does not have these releases of a cluster yet; empty if it has. */
-    synchronized Optional<BackendException> unpushed(String cluster, List<ReleaseSpec> releases) {
+    /** The ids of a cluster's files beside those of its pushed releases. */
+    synchronized Set<String> others(String cluster) {
+        return others.getOrDefault(cluster, Set.of());
+    }
+
+    /**
+     * Why the repository does not have these releases of a cluster yet; empty if it has.
+     *
+     * @param due the releases that it must not have. Where their removal has waited, it is committed now
+     */
+    synchronized Optional<BackendException> unpushed(String cluster, List<ReleaseSpec> releases, Set<String> due) {
+        boolean isQueued = waiting.stream().anyMatch(commit -> commit.clusters().containsKey(cluster));
         if (releases.equals(pushed.get(cluster))) {
-            return Optional.empty();
+            if (due.isEmpty()
+                    || (!isQueued
+                            && Collections.disjoint(due, others(cluster))
+                            && releases.stream().noneMatch(release -> due.contains(release.id())))) {
+                return Optional.empty();
+            }
+            if (!isQueued && !Collections.disjoint(due, others(cluster))) {
+                submit(new TreeMap<>(Map.of(cluster, releases)), Optional.empty());
+            }
         }
         return Optional.of(failure == null ? new BackendUnavailableException("the commit is not pushed yet") : failure);
     }
@@ -84,6 +108,7 @@ final class ConfigRepo {
     /** Answers whether that was the last cluster. The repository's loop then ends. */
     synchronized boolean leave(String cluster) {
         pushed.remove(cluster);
+        others.remove(cluster);
         waiting.forEach(commit -> commit.clusters().remove(cluster));
         isRetired = pushed.isEmpty()
                 && waiting.stream().allMatch(commit -> commit.clusters().isEmpty());
@@ -163,33 +188,62 @@ final class ConfigRepo {
 
     private void write(Commit commit) throws BackendException {
         GitClient git = client();
-        Set<String> stale = new TreeSet<>(git.list(""));
-        stale.removeIf(path -> {
-            String cluster = path.substring(0, Math.max(0, path.indexOf('/')));
-            return !commit.clusters().containsKey(cluster) || !path.startsWith(folder(cluster));
-        });
+        Map<String, Set<String>> files = files(git);
+        Map<String, Set<String>> rest = new HashMap<>();
         try (Batch batch = git.begin(git.endpoint(), commit.transaction()).orElseThrow()) {
             for (Map.Entry<String, List<ReleaseSpec>> cluster :
                     commit.clusters().entrySet()) {
-                var objects = new FluxObjects(
-                        shared.owner(cluster.getKey()), shared.settings().repairsDrift());
-                for (ReleaseSpec release : cluster.getValue()) {
-                    String path = folder(cluster.getKey()) + release.id() + ".yaml";
-                    stale.remove(path);
-                    if (isAllowed(release)) {
-                        batch.put(
-                                git.file(path, Planner.path("cluster", cluster.getKey()), objects.file(release)),
-                                false);
-                    }
-                }
+                String name = cluster.getKey();
+                rest.put(name, write(git, batch, name, cluster.getValue(), files.getOrDefault(name, Set.of())));
             }
-            for (String path : stale) {
-                batch.delete(git.key(path));
-            }
+            shared.fence().check();
             batch.commit();
         } catch (UntranslatableException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
         }
+        synchronized (this) {
+            others.putAll(rest);
+        }
+    }
+
+    /** The ids of the releases that have a file, by cluster. */
+    private Map<String, Set<String>> files(GitClient git) throws BackendException {
+        Pattern file = Pattern.compile("([^/]+)" + Pattern.quote(folder("")) + "([^/.]+\\.[^/.]+)\\.yaml");
+        Map<String, Set<String>> files = new HashMap<>();
+        for (String path : git.list("")) {
+            Matcher ours = file.matcher(path);
+            if (ours.matches()) {
+                files.computeIfAbsent(ours.group(1), _ -> new TreeSet<>()).add(ours.group(2));
+            }
+        }
+        return files;
+    }
+
+    /** Answers the ids of the files that stay beside those of the releases. */
+    private Set<String> write(GitClient git, Batch batch, String cluster, List<ReleaseSpec> releases, Set<String> files)
+            throws BackendException, UntranslatableException {
+        ReleaseLedger.At ledger = shared.ledger().at(cluster, place);
+        ledger.claim(releases.stream().map(ReleaseSpec::id).toList(), files::contains);
+        var objects = new FluxObjects(shared.owner(cluster), shared.settings().repairsDrift());
+        Set<String> rest = new TreeSet<>(files);
+        for (ReleaseSpec release : releases) {
+            rest.remove(release.id());
+            if (isAllowed(release)) {
+                batch.put(
+                        git.file(path(cluster, release.id()), Planner.path("cluster", cluster), objects.file(release)),
+                        false);
+            }
+        }
+        for (String id : ledger.due()) {
+            if (rest.remove(id)) {
+                batch.delete(git.key(path(cluster, id)));
+            }
+        }
+        return rest;
+    }
+
+    private String path(String cluster, String id) {
+        return folder(cluster) + id + ".yaml";
     }
 
     private String folder(String cluster) {

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -10,9 +11,12 @@ import dev.trimtab.adapter.kubernetes.KubeKind;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +26,7 @@ final class FleetDeployer implements Deployer {
     private final FleetManager manager;
     private final Shared shared;
     private Map<String, String> lastRunning = Map.of();
+    private List<String> leftBehind = List.of();
 
     FleetDeployer(String cluster, FleetManager manager, Shared shared) {
         this.owner = shared.owner(cluster);
@@ -31,7 +36,7 @@ final class FleetDeployer implements Deployer {
 
     @Override
     public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
-        return manager.call(client -> new Pass(client).run(releases));
+        return manager.call(client -> new Pass(client).run(shared.ledger().at(owner.cluster(), destination), releases));
     }
 
     /** The objects of the cluster, as they were at the start of one pass. */
@@ -46,12 +51,16 @@ final class FleetDeployer implements Deployer {
 
         Pass(KubeClient client) throws BackendException {
             this.client = client;
-            helmOps = new OwnedObjects(client, FleetObjects.HELM_OP, workspace, owner.selector(), repairs);
-            gitRepos = new OwnedObjects(client, FleetObjects.GIT_REPO, workspace, owner.selector(), repairs);
-            secrets = new OwnedObjects(client, KubeKind.SECRET, workspace, owner.selector(), repairs);
+            helmOps = new OwnedObjects(
+                    client, FleetObjects.HELM_OP, workspace, owner.selector(), repairs, shared.fence());
+            gitRepos = new OwnedObjects(
+                    client, FleetObjects.GIT_REPO, workspace, owner.selector(), repairs, shared.fence());
+            secrets = new OwnedObjects(client, KubeKind.SECRET, workspace, owner.selector(), repairs, shared.fence());
         }
 
-        Observation run(List<ReleaseSpec> releases) throws BackendException {
+        Observation run(ReleaseLedger.At ledger, List<ReleaseSpec> releases) throws BackendException {
+            Set<String> present = Sets.union(helmOps.rest(), gitRepos.rest());
+            ledger.claim(releases.stream().map(ReleaseSpec::id).toList(), id -> present.contains(owner.name(id)));
             Optional<ObjectNode> cluster = client.get(FleetObjects.CLUSTER, workspace, owner.cluster());
             String namespace =
                     cluster.map(found -> found.at("/status/namespace").asText()).orElse("");
@@ -65,10 +74,28 @@ final class FleetDeployer implements Deployer {
                 running.put(release.id(), status.runningVersion());
             }
             lastRunning = Map.copyOf(running);
-            helmOps.deleteRest();
-            gitRepos.deleteRest();
-            secrets.deleteRest();
+            remove(ledger, releases);
             return observation(cluster, statuses);
+        }
+
+        private void remove(ReleaseLedger.At ledger, List<ReleaseSpec> releases) throws BackendException {
+            Set<String> due = new HashSet<>(ledger.due());
+            releases.forEach(release -> due.remove(release.id()));
+            deleteRest(due.stream().map(owner::name).toList());
+            ledger.removed(due);
+            Set<String> rest = new TreeSet<>(Sets.union(helmOps.rest(), gitRepos.rest()));
+            if (!rest.isEmpty()) {
+                ledger.ids().forEach(id -> rest.remove(owner.name(id)));
+            }
+            leftBehind = rest.stream()
+                    .map(name -> (helmOps.rest().contains(name) ? "HelmOp " : "GitRepo ") + workspace + "/" + name)
+                    .toList();
+        }
+
+        private void deleteRest(List<String> names) throws BackendException {
+            for (OwnedObjects kind : List.of(helmOps, gitRepos, secrets)) {
+                kind.delete(names);
+            }
         }
 
         private ReleaseStatus converge(ReleaseSpec release, List<ObjectNode> deployments)
@@ -85,6 +112,7 @@ final class FleetDeployer implements Deployer {
                 boolean isGit = release.chart().isGit();
                 OwnedObjects.Held held =
                         isGit ? gitRepos.put(objects.gitRepo(release)) : helmOps.put(objects.helmOp(release, values));
+                deleteRest(List.of(owner.name(release.id()))); // what the release needed before
                 if (isDrifted || held.isDrifted()) {
                     return new ReleaseStatus(
                             Health.DRIFTED,
@@ -98,7 +126,6 @@ final class FleetDeployer implements Deployer {
                 if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
                     throw silent;
                 }
-                List.of(helmOps, gitRepos, secrets).forEach(kind -> kind.keep(workspace, owner.name(release.id())));
                 return ReleaseStatus.after(e, running);
             }
         }
@@ -140,6 +167,11 @@ final class FleetDeployer implements Deployer {
         } catch (DateTimeParseException _) {
             return null;
         }
+    }
+
+    @Override
+    public List<String> leftBehind() {
+        return leftBehind;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -15,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,11 +162,24 @@ final class FleetManager {
         List<JsonNode> wanted = groups;
         if (wanted != null) {
             Owner owner = shared.owner("");
-            var held = new OwnedObjects(client, FleetObjects.CLUSTER_GROUP, namespace(), owner.selector(), true);
+            var held = new OwnedObjects(
+                    client, FleetObjects.CLUSTER_GROUP, namespace(), owner.selector(), true, shared.fence());
+            Set<String> names =
+                    wanted.stream().map(group -> group.path("name").asText()).collect(Collectors.toSet());
+            Set<String> ours = Sets.union(names, shared.storage().groups(destination.place()));
+            shared.storage().writeGroups(destination.place(), ours);
             for (JsonNode group : wanted) {
                 held.put(new FleetObjects(owner, namespace(), false).clusterGroup(group));
             }
-            held.deleteRest();
+            held.delete(ours.stream().map(owner::name).toList());
+            shared.storage().writeGroups(destination.place(), names);
+            shared.state()
+                    .leftBehind(
+                            KIND,
+                            workspace.manager(),
+                            held.rest().stream()
+                                    .map(name -> "ClusterGroup " + namespace() + "/" + name)
+                                    .toList());
         }
     }
 

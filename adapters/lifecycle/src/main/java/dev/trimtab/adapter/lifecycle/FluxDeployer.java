@@ -2,6 +2,7 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kubernetes.KubeClient;
@@ -12,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Follows one cluster whose files the {@link ConfigRepo} commits. Where there are credentials, it writes the Secrets and reads the status. */
 final class FluxDeployer implements Deployer {
@@ -20,6 +23,7 @@ final class FluxDeployer implements Deployer {
     private final Shared shared;
     private final KubeSession session;
     private final FluxObjects objects;
+    private List<String> leftBehind = List.of();
 
     FluxDeployer(String cluster, ConfigRepo repo, Shared shared) {
         this.owner = shared.owner(cluster);
@@ -31,7 +35,13 @@ final class FluxDeployer implements Deployer {
 
     @Override
     public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
-        Optional<BackendException> unpushed = repo.unpushed(owner.cluster(), releases);
+        ReleaseLedger.At ledger = shared.ledger().at(owner.cluster(), destination);
+        Set<String> due = ledger.due();
+        Optional<BackendException> unpushed = repo.unpushed(owner.cluster(), releases, due);
+        Set<String> gone = unpushed.isEmpty() ? due : Set.of();
+        leftBehind = ledger.leftBehind(repo.others(owner.cluster())).stream()
+                .map(id -> "file of the release " + ReleaseSpec.title(id))
+                .toList();
         Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
         BackendException problem = unpushed.orElse(null);
         if (destination.hasApiServer()) {
@@ -40,11 +50,12 @@ final class FluxDeployer implements Deployer {
                         session.client(destination.apiServer(), destination.credentials()),
                         releases,
                         statuses,
-                        unpushed.isEmpty());
+                        unpushed.isEmpty() ? Sets.union(gone, ids(releases)) : Set.of());
             } catch (BackendException e) {
                 return Observation.failed(unpushed.orElse(e));
             }
         }
+        ledger.removed(gone);
         for (ReleaseSpec release : releases) {
             try {
                 release.chart().requireAllowed(shared.access());
@@ -66,10 +77,19 @@ final class FluxDeployer implements Deployer {
         return new Observation(Observation.Connection.ONLINE, Instant.now(), problem, statuses);
     }
 
+    private static Set<String> ids(List<ReleaseSpec> releases) {
+        return releases.stream().map(ReleaseSpec::id).collect(Collectors.toSet());
+    }
+
+    /** @param settled the releases whose files are as they should be, so that a Secret which they do not need can go */
     private void read(
-            KubeClient client, List<ReleaseSpec> releases, Map<ReleaseSpec, ReleaseStatus> statuses, boolean isPushed)
+            KubeClient client,
+            List<ReleaseSpec> releases,
+            Map<ReleaseSpec, ReleaseStatus> statuses,
+            Set<String> settled)
             throws BackendException {
-        var secrets = new OwnedObjects(client, KubeKind.SECRET, FluxObjects.NAMESPACE, owner.selector(), true);
+        var secrets = new OwnedObjects(
+                client, KubeKind.SECRET, FluxObjects.NAMESPACE, owner.selector(), true, shared.fence());
         Map<String, JsonNode> held = new HashMap<>();
         client.list(FluxObjects.HELM_RELEASE, FluxObjects.NAMESPACE, owner.selector())
                 .forEach(object -> held.put(object.at("/metadata/name").asText(), object));
@@ -84,9 +104,12 @@ final class FluxDeployer implements Deployer {
                             objects.helmRelease(release),
                             held.getOrDefault(owner.name(release.id()), MissingNode.getInstance())));
         }
-        if (isPushed) {
-            secrets.deleteRest();
-        }
+        secrets.delete(settled.stream().map(owner::name).toList());
+    }
+
+    @Override
+    public List<String> leftBehind() {
+        return leftBehind;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.lifecycle;
 
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kubernetes.KubeConnection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,14 +60,20 @@ final class Helm {
             arguments.add(
                     "--force-conflicts"); // Helm 4 applies on the server, where others may have taken over a field
         }
-        run(cluster, release.namespace(), arguments, release.values().all().toString());
+        run(cluster, release.namespace(), arguments, release.values().all().toString(), shared.fence());
     }
 
-    void uninstall(KubeConnection cluster, String namespace, String name) throws BackendException {
-        run(cluster, namespace, List.of("uninstall", name, "--ignore-not-found"), "");
+    /** @param fence is asked when it is Helm's turn, which can be minutes later */
+    void uninstall(KubeConnection cluster, String id, Fence fence) throws BackendException {
+        run(
+                cluster,
+                ReleaseSpec.namespace(id),
+                List.of("uninstall", ReleaseSpec.name(id), "--ignore-not-found"),
+                "",
+                fence);
     }
 
-    private void run(KubeConnection cluster, String namespace, List<String> command, String input)
+    private void run(KubeConnection cluster, String namespace, List<String> command, String input, Fence fence)
             throws BackendException {
         processes.acquireUninterruptibly();
         try (HelmProcess helm = process()) {
@@ -74,6 +81,7 @@ final class Helm {
             arguments.add("--namespace=" + namespace);
             arguments.add("--timeout=" + TIMEOUT.toSeconds() + "s");
             arguments.add("--kubeconfig=" + helm.write("kubeconfig", cluster.toKubeconfig()));
+            fence.check();
             helm.run(arguments, input, TIMEOUT.multipliedBy(2));
         } finally {
             processes.release();

@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.lifecycle;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -21,14 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deploys to one cluster with Helm. It reads releases through the API server, and runs Helm only to change them. */
 final class HelmDeployer implements Deployer {
     private static final Logger log = LoggerFactory.getLogger(HelmDeployer.class);
-    private static final String REVISIONS = "owner=helm,status!=superseded,";
     private static final Duration RETRY_MAX = Duration.ofMinutes(5);
 
     private final Owner owner;
@@ -38,6 +37,8 @@ final class HelmDeployer implements Deployer {
     private final Map<ReleaseSpec, Failure> failures = new HashMap<>();
     /** What was seen installed. Every later difference is drift, also a rollback to a revision of ours. */
     private final Set<ReleaseSpec> confirmed = new HashSet<>();
+
+    private List<String> leftBehind = List.of();
 
     /** A failed upgrade. Each one adds a revision to the release, so it is retried with backoff. */
     private record Failure(BackendException cause, Duration pause, Instant retryAt) {}
@@ -52,39 +53,104 @@ final class HelmDeployer implements Deployer {
     @Override
     public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
         KubeClient client = session.client(destination.apiServer(), destination.credentials());
-        Map<String, List<ObjectNode>> ours = client.list(KubeKind.SECRET, "", REVISIONS + owner.selector()).stream()
-                .collect(Collectors.groupingBy(secret -> namespace(secret) + "." + label(secret, "name")));
+        ReleaseLedger.At ledger = shared.ledger().at(owner.cluster(), destination);
+        Set<String> labelled = HelmSecrets.labelled(client, owner);
         BackendException problem = null;
-        Set<String> wanted = releases.stream().map(ReleaseSpec::id).collect(Collectors.toSet());
-        for (Map.Entry<String, List<ObjectNode>> release : ours.entrySet()) {
-            ObjectNode secret = release.getValue().getFirst();
+        for (String id : Sets.union(ledger.due(), ledger.toRelease())) {
             try {
-                if (!wanted.contains(release.getKey())) {
-                    helm.uninstall(client.connection(), namespace(secret), label(secret, "name"));
-                }
+                remove(client, ledger, id, labelled);
             } catch (BackendException e) {
                 problem = e;
             }
         }
+        leftBehind = ledger.leftBehind(labelled).stream()
+                .map(id -> "release " + ReleaseSpec.title(id))
+                .toList();
         failures.keySet().retainAll(releases);
         confirmed.retainAll(releases);
         Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
         for (ReleaseSpec release : releases) {
-            statuses.put(release, converge(client, release, ours.containsKey(release.id())));
+            statuses.put(release, converge(client, ledger, release, labelled.contains(release.id())));
         }
         return new Observation(Observation.Connection.ONLINE, Instant.now(), problem, Map.copyOf(statuses));
     }
 
-    private ReleaseStatus converge(KubeClient client, ReleaseSpec release, boolean isOurs) throws BackendException {
+    /** @param labelled loses the id; a release whose labels somebody has taken off is theirs, and stays */
+    private void remove(KubeClient client, ReleaseLedger.At ledger, String id, Set<String> labelled)
+            throws BackendException {
+        if (ledger.toRelease().contains(id)) {
+            label(client, HelmSecrets.read(client, id), false);
+        } else if (labelled.contains(id)) {
+            helm.uninstall(client.connection(), id, () -> {
+                shared.fence().check();
+                if (!ledger.due().contains(id)) {
+                    throw new BackendUnavailableException("the configuration has changed");
+                }
+            });
+        }
+        labelled.remove(id);
+        ledger.removed(Set.of(id));
+    }
+
+    /** Helm carries the labels of a revision over to the next. */
+    private void label(KubeClient client, HelmSecrets release, boolean isOurs) throws BackendException {
+        Map<String, @Nullable String> labels = new HashMap<>();
+        owner.labels().forEach((key, value) -> labels.put(key, isOurs ? value : null));
+        labels.put(Owner.DIGEST, null);
+        for (ObjectNode secret : release.all()) {
+            if (isOurs || owner.owns(secret)) {
+                shared.fence().check();
+                client.label(
+                        KubeKind.SECRET,
+                        secret.at("/metadata/namespace").asText(),
+                        secret.at("/metadata/name").asText(),
+                        labels);
+            }
+        }
+    }
+
+    /** Enters a release into the ledger before anything is written, or refuses one that is somebody else's. */
+    private void claim(
+            KubeClient client, ReleaseLedger.At ledger, ReleaseSpec release, HelmSecrets found, boolean isLabelled)
+            throws BackendException {
+        String id = release.id();
+        List<String> key = List.of(owner.cluster(), id);
+        if (!found.isEmpty() && !(isLabelled && ledger.owns(id))) {
+            HelmRevision running = found.inEffect();
+            boolean isImported = ledger.isImported(id)
+                    && running.version().equals(release.version())
+                    && release.values().contradicts(running.values()).isEmpty();
+            boolean mayDropValues = isLabelled
+                    && HelmSecrets.label(found.all().getLast(), Adoption.REPLACE_VALUES)
+                            .equals("true");
+            Optional<String> refusal = new Adoption(owner, running, release, ledger.allowsDowngrade(id))
+                    .refusal(isLabelled || isImported, mayDropValues);
+            if (!isLabelled) {
+                ledger.disown(id);
+            }
+            if (refusal.isPresent()) {
+                shared.foreign().add(key);
+                throw new BackendRefusedException(refusal.get());
+            }
+        }
+        ledger.claim(List.of(id), _ -> !found.isEmpty());
+        if (!ledger.owns(id)) {
+            throw new BackendUnavailableException("the configuration has changed");
+        }
+        shared.foreign().remove(key);
+        if (!isLabelled) {
+            label(client, found, true);
+        }
+    }
+
+    private ReleaseStatus converge(KubeClient client, ReleaseLedger.At ledger, ReleaseSpec release, boolean isLabelled)
+            throws BackendException {
         String running = "";
         try {
-            List<ObjectNode> revisions = revisions(client, release);
-            running = running(revisions);
-            if (!revisions.isEmpty() && !isOurs) {
-                throw new BackendRefusedException(
-                        "somebody else has installed this release; to hand it over, run helm upgrade with --labels "
-                                + owner.selector());
-            }
+            HelmSecrets secrets = HelmSecrets.read(client, release.id());
+            List<ObjectNode> revisions = secrets.all();
+            running = secrets.runningVersion();
+            claim(client, ledger, release, secrets, isLabelled);
             Optional<ReleaseStatus> found = inspect(client, release, revisions, running);
             if (found.isPresent()
                     && (found.get().health() != Health.DRIFTED
@@ -121,6 +187,7 @@ final class HelmDeployer implements Deployer {
                         Health.PROGRESSING, running, "another run of Helm has the release in " + last.status()));
             }
             // A run was killed. Helm refuses every upgrade while its revision is there.
+            shared.fence().check();
             client.delete(
                     KubeKind.SECRET,
                     release.namespace(),
@@ -132,7 +199,8 @@ final class HelmDeployer implements Deployer {
         }
         if (!last.isOf(release)) {
             boolean isForeign = confirmed.contains(release)
-                    || (label(secret, Owner.DIGEST).equals(digest(release)) && !last.differsOnlyInSecrets(release));
+                    || (HelmSecrets.label(secret, Owner.DIGEST).equals(release.digest())
+                            && !last.differsOnlyInSecrets(release));
             String change = last.version().equals(release.version()) ? "its values" : "it to " + last.version();
             return isForeign
                     ? Optional.of(
@@ -160,10 +228,11 @@ final class HelmDeployer implements Deployer {
             throw last.cause();
         }
         Map<String, String> labels = new TreeMap<>(owner.labels());
-        labels.put(Owner.DIGEST, digest(release));
+        labels.put(Owner.DIGEST, release.digest());
         try {
             helm.upgrade(client.connection(), release, labels);
-            Optional<ReleaseStatus> status = inspect(client, release, revisions(client, release), release.version());
+            Optional<ReleaseStatus> status = inspect(
+                    client, release, HelmSecrets.read(client, release.id()).all(), release.version());
             if (status.isEmpty() || status.get().health() == Health.DRIFTED) {
                 throw new BackendRefusedException("Helm succeeded, but the release is not as wanted"
                         + status.map(found -> ": " + found.message()).orElse(""));
@@ -179,37 +248,9 @@ final class HelmDeployer implements Deployer {
         }
     }
 
-    /** The oldest first. */
-    private static List<ObjectNode> revisions(KubeClient client, ReleaseSpec release) throws BackendException {
-        return client
-                .list(KubeKind.SECRET, release.namespace(), REVISIONS + "status!=uninstalled,name=" + release.name())
-                .stream()
-                .sorted(Comparator.comparingInt(
-                        secret -> secret.at("/metadata/labels/version").asInt()))
-                .toList();
-    }
-
-    private static String running(List<ObjectNode> revisions) throws BackendRefusedException {
-        for (ObjectNode secret : revisions.reversed()) {
-            if (label(secret, "status").equals("deployed")) {
-                return HelmRevision.read(secret).version();
-            }
-        }
-        return "";
-    }
-
-    /** Without secret values: it is an argument of Helm.  */
-    private static String digest(ReleaseSpec release) {
-        return Owner.digest(release.chart().name() + " " + release.version() + " "
-                + release.values().masked());
-    }
-
-    private static String namespace(JsonNode secret) {
-        return secret.at("/metadata/namespace").asText();
-    }
-
-    private static String label(JsonNode secret, String name) {
-        return secret.at("/metadata/labels").path(name).asText();
+    @Override
+    public List<String> leftBehind() {
+        return leftBehind;
     }
 
     @Override

@@ -1,9 +1,14 @@
 package dev.trimtab.adapter.lifecycle;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
@@ -29,13 +34,55 @@ final class LifecycleBackend implements Backend {
 
     @Override
     public void apply(TargetId target, Configuration configuration) throws BackendException {
-        target(target).apply(configuration.json(), Optional.empty());
+        apply(target, configuration, ChangeInfo.NONE);
     }
 
     @Override
     public void apply(TargetId target, Configuration configuration, TransactionInfo transaction)
             throws BackendException {
-        target(target).apply(configuration.json(), Optional.of(transaction));
+        apply(target, configuration, new ChangeInfo(Optional.of(transaction), false, false));
+    }
+
+    @Override
+    public void apply(TargetId target, Configuration configuration, ChangeInfo change) throws BackendException {
+        target(target).apply(configuration.json(), change);
+    }
+
+    @Override
+    public Optional<EffectAnalyzer> effectAnalyzer() {
+        return Optional.of(new EffectAnalyzer() {
+            @Override
+            public List<DestructiveEffect> effects(
+                    TargetId target, Configuration before, Configuration after, boolean isUndo) {
+                return target(target).effects(before.json(), after.json(), isUndo);
+            }
+
+            @Override
+            public boolean defersEffects() {
+                return true;
+            }
+        });
+    }
+
+    @Override
+    public Optional<Inspector> inspector() {
+        return Optional.of(new Inspector() {
+            /** Drift is the health of a release, and the adapter's option {@code drift} decides on it. */
+            @Override
+            public List<Difference> drift(TargetId target, Configuration accepted) {
+                return List.of();
+            }
+
+            @Override
+            public Discovery discover(TargetId target, JsonNode present) throws BackendException {
+                return target(target).discover(present);
+            }
+
+            @Override
+            public void prepareImport(TargetId target, Configuration imported) throws BackendException {
+                target(target).prepareImport(!imported.json().has(Planner.MODULE + "cluster"));
+            }
+        });
     }
 
     private ManagedTarget target(TargetId id) {
@@ -75,7 +122,7 @@ final class LifecycleBackend implements Backend {
 
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration) {
-        return target(target).preview(configuration.json());
+        return target(target).preview(configuration.json(), false);
     }
 
     @Override
@@ -85,10 +132,8 @@ final class LifecycleBackend implements Backend {
 
     @Override
     public void release(TargetId target) {
-        ManagedTarget released = targets.remove(target);
-        if (released != null) {
-            released.release();
-        }
+        target(target).release(); // also if this instance was started only for that
+        targets.remove(target);
     }
 
     @Override

@@ -1,12 +1,16 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
-import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -23,7 +27,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,46 +38,93 @@ final class ManagedTarget implements ClusterWorker.Host {
 
     private static final Duration DELETION_WAIT = Duration.ofSeconds(5);
 
-    private final LifecycleSettings settings;
+    private final Shared shared;
     private final TargetState state;
-    private final Destinations stored;
+    private final TargetStorage stored;
     private final Deployers deployers;
     private final Map<String, ClusterWorker> workers = new ConcurrentHashMap<>();
     private final Map<String, Planned> planned = new HashMap<>();
     private final Map<String, List<Destination>> places = new HashMap<>();
     private @Nullable Planner planner;
+    private JsonNode accepted = MissingNode.getInstance();
     private List<Remark> groupRemarks = List.of();
+
+    /** What the last discovery has found; the server prepares an import right after it. */
+    private volatile Map<String, Map<String, String>> discovered = Map.of();
 
     /** A cluster's entry, and the plan that was made from it. */
     private record Planned(JsonNode entry, ClusterPlan plan) {}
 
     ManagedTarget(TargetId id, AdapterContext context, LifecycleSettings settings, Runnable onStateChange) {
-        this.settings = settings;
         this.state = new TargetState(id, onStateChange);
-        this.stored = new Destinations(context.storage(), id);
-        this.deployers =
-                new Deployers(new Shared(id, context.access(id), settings, context.cacheFolder(), state, this::wake));
+        this.stored = new TargetStorage(context.storage(), id);
+        this.shared = new Shared(
+                id,
+                context.access(id),
+                settings,
+                context.cacheFolder(),
+                state,
+                this::wake,
+                stored,
+                new ReleaseLedger(stored),
+                context.fence(),
+                ConcurrentHashMap.newKeySet());
+        this.deployers = new Deployers(shared);
     }
 
     TargetState state() {
         return state;
     }
 
-    synchronized void apply(JsonNode configuration, Optional<TransactionInfo> transaction) throws BackendException {
+    synchronized void apply(JsonNode configuration, ChangeInfo change) throws BackendException {
         if (planner == null) {
-            places.putAll(stored.read());
+            places.putAll(stored.places());
         }
         Planner before = planner;
         Planner now = before != null && before.fits(configuration) ? before : new Planner(configuration);
         Set<String> removed = new HashSet<>(before == null ? places.keySet() : planned.keySet());
         Map<String, Planned> changed = replan(configuration, now, removed);
+        Set<String> removing = shared.ledger().update(plans(changed, removed), now, places, change);
         recordPlaces(changed);
         planner = now;
+        accepted = configuration;
         Map<String, Optional<ClusterPlan>> news = takeOver(changed, removed);
-        deployers.prepare(news, places, transaction);
+        deployers.prepare(news, places, change.transaction());
         updateGroups(before, now);
         news.forEach((name, plan) -> worker(name).assign(plan.orElse(null)));
-        news.keySet().forEach(this::wake);
+        Sets.union(news.keySet(), removing).forEach(this::wake);
+    }
+
+    private static Map<String, Optional<ClusterPlan>> plans(Map<String, Planned> changed, Set<String> removed) {
+        Map<String, Optional<ClusterPlan>> plans = new HashMap<>();
+        changed.forEach((name, cluster) -> plans.put(name, Optional.of(cluster.plan())));
+        removed.forEach(name -> plans.put(name, Optional.empty()));
+        return plans;
+    }
+
+    /** Does not wait for a change. Without its ledger, it names every release that leaves the configuration. */
+    List<DestructiveEffect> effects(JsonNode before, JsonNode after, boolean isUndo) {
+        try {
+            shared.ledger().load();
+        } catch (BackendUnavailableException e) {
+            log.atWarn().addKeyValue("reason", e.reason()).log("effects are named without the ledger");
+        }
+        return new Uninstalls(shared, before, after, isUndo).effects();
+    }
+
+    Inspector.Discovery discover(JsonNode present) throws BackendUnavailableException {
+        shared.ledger().load();
+        var found = new ReleaseImport(shared, present);
+        Inspector.Discovery discovery = found.discover();
+        discovered = found.imports();
+        return discovery;
+    }
+
+    /** @param isWithdrawn whether the commit of the import has failed */
+    void prepareImport(boolean isWithdrawn) throws BackendUnavailableException {
+        Map<String, Map<String, String>> imports = isWithdrawn ? Map.of() : discovered;
+        shared.ledger().allowImports(imports);
+        imports.keySet().forEach(this::wake); // an import that changes nothing leads to no Set
     }
 
     /**
@@ -95,14 +145,20 @@ final class ManagedTarget implements ClusterWorker.Host {
         return changed;
     }
 
-    synchronized List<Preview> preview(JsonNode configuration) {
+    synchronized List<Preview> preview(JsonNode configuration, boolean isUndo) {
         Planner now = planner != null && planner.fits(configuration) ? planner : new Planner(configuration);
         Set<String> removed = new HashSet<>(planned.keySet());
         Map<String, Planned> changed = replan(configuration, now, removed);
+        Set<List<String>> uninstalled = new Uninstalls(shared, accepted, configuration, isUndo).ids();
         return Stream.concat(changed.keySet().stream(), removed.stream())
                 .sorted()
                 .map(name -> new Preview(
-                        "cluster:" + name, PlanDifference.of(plan(planned.get(name)), plan(changed.get(name))), false))
+                        "cluster:" + name,
+                        PlanDifference.of(
+                                plan(planned.get(name)),
+                                plan(changed.get(name)),
+                                id -> uninstalled.contains(List.of(name, id))),
+                        false))
                 .filter(preview -> !preview.text().isEmpty())
                 .toList();
     }
@@ -140,7 +196,7 @@ final class ManagedTarget implements ClusterWorker.Host {
                 news.put(name, all);
             }
         });
-        stored.write(news);
+        stored.writePlaces(news);
         places.putAll(news);
     }
 
@@ -195,7 +251,7 @@ final class ManagedTarget implements ClusterWorker.Host {
     }
 
     private ClusterWorker worker(String name) {
-        return workers.computeIfAbsent(name, _ -> new ClusterWorker(name, this, settings));
+        return workers.computeIfAbsent(name, _ -> new ClusterWorker(name, this, shared));
     }
 
     private void wake(String cluster) {
@@ -224,7 +280,8 @@ final class ManagedTarget implements ClusterWorker.Host {
         List<Destination> rest = places.getOrDefault(cluster, List.of()).stream()
                 .filter(other -> !other.equals(place))
                 .toList();
-        stored.write(Map.of(cluster, rest));
+        stored.writePlaces(Map.of(cluster, rest));
+        shared.ledger().leave(cluster, place.place(), rest.isEmpty());
         places.compute(cluster, (_, _) -> rest.isEmpty() ? null : rest);
         deployers.left(cluster, place);
         if (rest.isEmpty()) {
@@ -244,7 +301,7 @@ final class ManagedTarget implements ClusterWorker.Host {
     void release() {
         close();
         try {
-            stored.write(stored.read().keySet().stream().collect(Collectors.toMap(name -> name, _ -> List.of())));
+            stored.clear();
         } catch (BackendException e) {
             log.atWarn().addKeyValue("reason", e.reason()).log("clusters of a removed target are still stored");
         }

@@ -3,15 +3,18 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One owner's objects of one kind during one pass: writes those that differ, and deletes those that were not asked for. */
+/** One owner's objects of one kind during one pass: writes those that differ, and deletes those that it is told to. */
 final class OwnedObjects {
     private static final Logger log = LoggerFactory.getLogger(OwnedObjects.class);
     private static final List<String> CONTENT = List.of("spec", "data");
@@ -19,29 +22,30 @@ final class OwnedObjects {
     private final KubeClient client;
     private final KubeKind kind;
     private final boolean repairsDrift;
+    private final Fence fence;
     private final Map<String, ObjectNode> unclaimed = new HashMap<>();
 
     /** An object as the server holds it, and whether somebody else's change is in it. */
     record Held(ObjectNode object, boolean isDrifted) {}
 
-    /** @param namespace empty for all */
-    OwnedObjects(KubeClient client, KubeKind kind, String namespace, String selector, boolean repairsDrift)
+    OwnedObjects(KubeClient client, KubeKind kind, String namespace, String selector, boolean repairsDrift, Fence fence)
             throws BackendException {
         this.client = client;
         this.kind = kind;
         this.repairsDrift = repairsDrift;
-        client.list(kind, namespace, selector).forEach(object -> unclaimed.put(key(object), object));
+        this.fence = fence;
+        client.list(kind, namespace, selector).forEach(object -> unclaimed.put(name(object), object));
     }
 
-    /** Leaves an object as it is. */
-    void keep(String namespace, String name) {
-        unclaimed.remove(namespace + "/" + name);
+    /** The names of those that have been neither put nor deleted in this pass. */
+    Set<String> rest() {
+        return Set.copyOf(unclaimed.keySet());
     }
 
     Held put(ObjectNode wanted) throws BackendException {
         String digest = Owner.digest(wanted.toString());
         wanted.withObject("/metadata/labels").put(Owner.DIGEST, digest);
-        ObjectNode held = unclaimed.remove(key(wanted));
+        ObjectNode held = unclaimed.remove(name(wanted));
         if (held != null
                 && held.at("/metadata/labels").path(Owner.DIGEST).asText().equals(digest)) {
             if (CONTENT.stream().allMatch(member -> contains(held.path(member), wanted.path(member)))) {
@@ -52,9 +56,10 @@ final class OwnedObjects {
             }
             log.atWarn()
                     .addKeyValue("kind", kind.kind())
-                    .addKeyValue("object", key(held))
+                    .addKeyValue("object", name(held))
                     .log("drift found, repairing it");
         }
+        fence.check();
         return new Held(client.apply(kind, wanted), false);
     }
 
@@ -65,17 +70,18 @@ final class OwnedObjects {
                 : wanted.isMissingNode() || Values.areSame(held, wanted);
     }
 
-    void deleteRest() throws BackendException {
-        for (ObjectNode object : unclaimed.values()) {
-            client.delete(
-                    kind,
-                    object.at("/metadata/namespace").asText(),
-                    object.at("/metadata/name").asText());
+    /** Deletes those with these names, unless they have been put in this pass. */
+    void delete(Collection<String> names) throws BackendException {
+        for (String name : names) {
+            ObjectNode object = unclaimed.remove(name);
+            if (object != null) {
+                fence.check();
+                client.delete(kind, object.at("/metadata/namespace").asText(), name);
+            }
         }
     }
 
-    private static String key(JsonNode object) {
-        return object.at("/metadata/namespace").asText() + "/"
-                + object.at("/metadata/name").asText();
+    private static String name(JsonNode object) {
+        return object.at("/metadata/name").asText();
     }
 }

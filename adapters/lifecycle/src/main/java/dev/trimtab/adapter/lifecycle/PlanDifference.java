@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What a change would do to one cluster, for a dry run. It shows no values, and does not tell whether a secret is the same. */
@@ -11,14 +12,15 @@ final class PlanDifference {
     private PlanDifference() {}
 
     /** One line for each release that changes; empty if none does. A plan is null where there is no such cluster. */
-    static String of(@Nullable ClusterPlan before, @Nullable ClusterPlan after) {
+    static String of(@Nullable ClusterPlan before, @Nullable ClusterPlan after, Predicate<String> isUninstalled) {
         boolean stays = before != null && after != null && before.destination().isSamePlace(after.destination());
         Map<String, ReleaseSpec> old = byId(before);
         Map<String, ReleaseSpec> now = byId(after);
         List<String> lines = new ArrayList<>();
         old.forEach((id, release) -> {
             if (!stays || !now.containsKey(id)) {
-                lines.add("uninstall " + name(release));
+                lines.add(
+                        isUninstalled.test(id) ? "uninstall " + name(release) : "leave " + name(release) + " as it is");
             }
         });
         now.forEach((id, release) -> {

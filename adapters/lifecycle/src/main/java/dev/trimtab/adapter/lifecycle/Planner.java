@@ -1,16 +1,19 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.plugin.lifecycle.Catalog;
+import dev.trimtab.plugin.lifecycle.Holds;
 import dev.trimtab.plugin.lifecycle.Placement;
 import dev.trimtab.plugin.lifecycle.Release;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,6 +29,7 @@ final class Planner {
     private final Catalog catalog;
     private final Map<String, JsonNode> managers;
     private final Map<String, JsonNode> repos;
+    private final Map<String, JsonNode> deployments;
     /** Clusters mostly run the same, and then share it. */
     private final Map<ClusterPlan.Deployment, ClusterPlan.Deployment> shared = new HashMap<>();
 
@@ -34,6 +38,7 @@ final class Planner {
         this.catalog = new Catalog(this::entries);
         this.managers = entries("fleet-manager");
         this.repos = entries("config-repo");
+        this.deployments = entries("deployment");
     }
 
     Map<String, JsonNode> entries(String list) {
@@ -49,18 +54,45 @@ final class Planner {
         return LISTS.stream().allMatch(list -> configuration.path(MODULE + list).equals(other.path(MODULE + list)));
     }
 
+    boolean fits(Planner other) {
+        return fits(other.configuration);
+    }
+
+    /** Empty if there is no such deployment. */
+    Optional<RemovalPolicy> policy(String deployment) {
+        return Optional.ofNullable(deployments.get(deployment)).map(RemovalPolicy::of);
+    }
+
+    /** The entry of {@code /bundle} that a deployment names. */
+    JsonNode bundleOf(String deployment) {
+        String bundle = deployments
+                .getOrDefault(deployment, MissingNode.getInstance())
+                .path("bundle")
+                .asText();
+        return entries("bundle").getOrDefault(bundle, MissingNode.getInstance());
+    }
+
     ClusterPlan plan(JsonNode cluster) {
         if (shared.size() > SHARED_MAX) {
             shared.clear();
         }
         var destination = Destination.of(cluster, managers, repos);
         List<Placement> placements = catalog.placements(cluster);
-        List<ClusterPlan.Deployment> deployments = providersFirst(placements, Placement::releases).stream()
-                .map(placement -> new ClusterPlan.Deployment(placement.name(), placement.version(), specs(placement)))
+        List<ClusterPlan.Deployment> planned = providersFirst(placements, Placement::releases).stream()
+                .map(placement -> new ClusterPlan.Deployment(
+                        placement.name(),
+                        placement.version(),
+                        specs(placement),
+                        RemovalPolicy.of(placement.deployment()),
+                        placement.allowsDowngrade()))
                 .map(deployment -> shared.computeIfAbsent(deployment, Function.identity()))
                 .toList();
         return new ClusterPlan(
-                destination, deployments, catalog.groupsOf(cluster), remarks(cluster, destination, deployments));
+                destination,
+                planned,
+                catalog.groupsOf(cluster),
+                remarks(cluster, destination, planned),
+                Holds.end(cluster));
     }
 
     private static List<ReleaseSpec> specs(Placement placement) {

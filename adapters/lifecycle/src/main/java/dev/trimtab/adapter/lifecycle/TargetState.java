@@ -10,6 +10,7 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,7 +60,7 @@ final class TargetState {
      */
     void system(String kind, String name, @Nullable BackendException failure) {
         URI system = URI.create(kind + ":" + name);
-        SystemsHealth health = systems.computeIfAbsent(system, _ -> new SystemsHealth(Clock.systemUTC(), _ -> {}));
+        SystemsHealth health = health(system);
         health.changed(target, system, failure);
         ObjectNode status = health.systems(target);
         status.findParents("reason")
@@ -68,6 +69,16 @@ final class TargetState {
         put(
                 path(system),
                 JSON.createObjectNode().set("trimtab-adapter:systems", status).toString());
+    }
+
+    /** Says what a system has that the adapter leaves alone; it is shown with the next status. */
+    void leftBehind(String kind, String name, List<String> objects) {
+        URI system = URI.create(kind + ":" + name);
+        health(system).leftBehind(target, system, objects);
+    }
+
+    private SystemsHealth health(URI system) {
+        return systems.computeIfAbsent(system, _ -> new SystemsHealth(Clock.systemUTC(), _ -> {}));
     }
 
     void removeSystem(String kind, String name) {

@@ -11,6 +11,8 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -37,11 +39,15 @@ final class Values {
         return values;
     }
 
-    private void set(JsonNode value) {
-        List<String> keys = KEY.matcher(value.path("path").asText())
+    private static List<String> keys(String path) {
+        return KEY.matcher(path)
                 .results()
                 .map(key -> key.group().replaceAll("\\\\(.)", "$1"))
                 .toList();
+    }
+
+    private void set(JsonNode value) {
+        List<String> keys = keys(value.path("path").asText());
         JsonNode content = content(value);
         for (String key : keys.reversed()) {
             content = JSON.createObjectNode().set(key, content);
@@ -86,6 +92,46 @@ final class Values {
     /** A text that changes with everything but the content of secrets. */
     String masked() {
         return withoutSecrets() + secrets().toString().replaceAll(":\"(?:[^\"\\\\]|\\\\.)*+\"", "");
+    }
+
+    /** The paths of the other values of which these say nothing. */
+    List<String> lacks(JsonNode other) {
+        ObjectNode own = all();
+        return leaves(other).keySet().stream()
+                .filter(path -> at(own, path).isMissingNode())
+                .toList();
+    }
+
+    /** The paths of the other values for which these have something else. */
+    List<String> contradicts(JsonNode other) {
+        ObjectNode own = all();
+        return leaves(other).entrySet().stream()
+                .filter(leaf ->
+                        !at(own, leaf.getKey()).isMissingNode() && !areSame(at(own, leaf.getKey()), leaf.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Each scalar and list in Helm's values, by its path as the model writes it. */
+    static SortedMap<String, JsonNode> leaves(JsonNode values) {
+        SortedMap<String, JsonNode> leaves = new TreeMap<>();
+        values.properties().forEach(member -> {
+            String key = member.getKey().replaceAll("[.\\\\]", "\\\\$0");
+            if (member.getValue().isObject()) {
+                leaves(member.getValue()).forEach((below, leaf) -> leaves.put(key + "." + below, leaf));
+            } else {
+                leaves.put(key, member.getValue());
+            }
+        });
+        return leaves;
+    }
+
+    private static JsonNode at(JsonNode values, String path) {
+        JsonNode node = values;
+        for (String key : keys(path)) {
+            node = node.path(key);
+        }
+        return node;
     }
 
     /** Other values, with these secrets in the place of theirs. */

@@ -172,9 +172,7 @@ final class ClusterRules {
     }
 
     private void checkDowngrade(JsonNode cluster, Placement placement, List<Step> steps) {
-        boolean isMeant = Stream.of(placement.own(), placement.deployment())
-                .anyMatch(node -> node.path("downgrade-to").asText().equals(placement.version()));
-        if (!isMeant) {
+        if (!placement.allowsDowngrade()) {
             steps.stream()
                     .filter(Step::isBackwards)
                     .findFirst()

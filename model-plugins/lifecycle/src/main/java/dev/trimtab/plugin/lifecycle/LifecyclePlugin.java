@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 public final class LifecyclePlugin implements ModelPlugin {
     public static final ModelId ID = new ModelId("lifecycle", "1.0.0");
 
-    private static final Set<Path> CATALOG = paths("chart", "bundle", "cluster-group", "deployment");
-    private static final Set<Path> PLACING = paths("chart", "bundle", "cluster-group", "deployment", "cluster");
+    private static final Set<Path> CATALOG =
+            paths("chart", "bundle", "cluster-group", "deployment", "fleet-manager", "config-repo");
+    private static final Set<Path> PLACING =
+            Stream.concat(CATALOG.stream(), paths("cluster").stream()).collect(Collectors.toUnmodifiableSet());
     private static final int VIOLATIONS_MAX = 1000;
 
     private final ModelDescription description = new ModelDescription(
@@ -62,6 +64,9 @@ public final class LifecyclePlugin implements ModelPlugin {
         var lists = new ChangedLists(change);
         List<Violation> violations = new ArrayList<>(LeafRules.check(lists.changed()));
         violations.addAll(new ClusterRules(lists, change.isUndo(), Instant.now()).check());
+        if (!change.isAutomaticUndo()) {
+            violations.addAll(new ProtectionRule(lists).check());
+        }
         return violations.stream().limit(VIOLATIONS_MAX).toList();
     }
 

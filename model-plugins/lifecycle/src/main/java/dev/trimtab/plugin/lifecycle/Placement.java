@@ -2,6 +2,7 @@ package dev.trimtab.plugin.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One deployment on one cluster.
@@ -27,6 +28,17 @@ public record Placement(JsonNode deployment, JsonNode own, String version, List<
 
     public String namespace() {
         return deployment.path("namespace").asText();
+    }
+
+    /** Whether the configuration says that this version may be a step backwards. */
+    public boolean allowsDowngrade() {
+        return Stream.of(own, deployment)
+                .anyMatch(node -> node.path("downgrade-to").asText().equals(version));
+    }
+
+    /** Whether the releases of an entry of {@code /deployment} stay on a cluster that it no longer includes. */
+    public static boolean keepsReleases(JsonNode deployment) {
+        return deployment.path("on-removal").asText().equals("keep");
     }
 
     /** Leaves out the values, which may be secret. */

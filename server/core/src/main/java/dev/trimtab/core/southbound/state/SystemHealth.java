@@ -1,12 +1,11 @@
 package dev.trimtab.core.southbound.state;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How one system behind an adapter is.
@@ -59,7 +58,8 @@ record SystemHealth(String name, Status status, Map<String, String> leaves, List
                 Status.of(told.path("status").asText()),
                 Stream.of("since", "reason", "address")
                         .filter(told::has)
-                        .collect(Collectors.toMap(leaf -> leaf, leaf -> told.path(leaf).asText())),
+                        .collect(Collectors.toMap(
+                                leaf -> leaf, leaf -> told.path(leaf).asText())),
                 told.path(LEFT_BEHIND).valueStream().map(JsonNode::asText).toList());
     }
 }

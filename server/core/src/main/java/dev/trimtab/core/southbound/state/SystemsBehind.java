@@ -1,10 +1,10 @@
 package dev.trimtab.core.southbound.state;
 
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.ReportListener;
@@ -58,7 +58,10 @@ public final class SystemsBehind implements ReportListener {
     public void ended(boolean refused) {
         listener.accept(systems.keySet().stream()
                 .map(name -> new SystemHealth(
-                        name, SystemHealth.Status.WAITING, Map.of("reason", "the adapter does not tell any more"), List.of()))
+                        name,
+                        SystemHealth.Status.WAITING,
+                        Map.of("reason", "the adapter does not tell any more"),
+                        List.of()))
                 .toList());
     }
 
@@ -105,7 +108,8 @@ public final class SystemsBehind implements ReportListener {
             return TextNode.valueOf(text);
         }
         if (value instanceof Value.Sequence(List<Value> elements)) {
-            return JSON.createArrayNode().addAll(elements.stream().map(SystemsBehind::json).toList());
+            return JSON.createArrayNode()
+                    .addAll(elements.stream().map(SystemsBehind::json).toList());
         }
         if (value instanceof Value.Json(byte[] text, boolean _)) {
             try {

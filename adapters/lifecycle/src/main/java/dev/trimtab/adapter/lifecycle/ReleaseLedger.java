@@ -1,0 +1,298 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Provenance;
+import dev.trimtab.adapter.lifecycle.ClusterLedger.Entry;
+import dev.trimtab.adapter.lifecycle.ClusterLedger.Fate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which releases of one target are the adapter's, and which of them somebody has removed. Only those are ever uninstalled: labels alone
+ * prove nothing. An entry is durable before its release is written. Thread-safe. Source: ADR 50.
+ */
+final class ReleaseLedger {
+    /** Longer than the answer to a commit can take. */
+    private static final Duration REMEMBERED = Duration.ofMinutes(10);
+
+    private final TargetStorage storage;
+    private final Map<String, ClusterLedger> clusters = new ConcurrentHashMap<>();
+    private final Map<String, ClusterPlan> plans = new ConcurrentHashMap<>();
+
+    /** Entries that have left, so that the effects of a change are the same after it as before. */
+    private final Cache<List<String>, Provenance> left =
+            CacheBuilder.newBuilder().expireAfterWrite(REMEMBERED).build();
+
+    private volatile boolean isLoaded;
+    private volatile boolean awaitsConfirmation;
+
+    ReleaseLedger(TargetStorage storage) {
+        this.storage = storage;
+    }
+
+    /** After a restore nothing is believed: what the configuration names is adopted anew, and the rest is left behind. */
+    void load() throws BackendUnavailableException {
+        if (!isLoaded) {
+            read();
+        }
+    }
+
+    private synchronized void read() throws BackendUnavailableException {
+        if (!isLoaded) {
+            long generation = storage.generation();
+            storage.ledgers()
+                    .forEach((cluster, stored) -> clusters.put(
+                            cluster, stored.generation() == generation ? stored : ClusterLedger.empty(generation)));
+            isLoaded = true;
+        }
+    }
+
+    /**
+     * Takes in a new configuration.
+     *
+     * @param news the clusters whose plans may have changed; empty for one that was removed
+     * @param places where each cluster was served before
+     * @return the clusters that have releases to remove
+     */
+    synchronized Set<String> update(
+            Map<String, Optional<ClusterPlan>> news,
+            Planner planner,
+            Map<String, List<Destination>> places,
+            ChangeInfo change)
+            throws BackendUnavailableException {
+        load();
+        Set<String> concerned = new HashSet<>(news.keySet());
+        concerned.addAll(withRemovals());
+        Map<String, @Nullable ClusterLedger> next = new HashMap<>();
+        for (String cluster : concerned) {
+            ClusterPlan plan = news.getOrDefault(cluster, Optional.ofNullable(plans.get(cluster)))
+                    .orElse(null);
+            var update = new LedgerUpdate(plan, planner, change.isUndo());
+            ClusterLedger known = clusters.get(cluster);
+            next.put(
+                    cluster,
+                    update.of(
+                            known != null
+                                    ? known
+                                    : update.assumed(storage.generation(), places.getOrDefault(cluster, List.of()))));
+        }
+        // No removal must be due in between: neither this change's, nor that of an unconfirmed one which it undoes.
+        awaitsConfirmation |= change.isUnconfirmed();
+        write(next);
+        news.forEach((cluster, plan) -> plans.compute(cluster, (_, _) -> plan.orElse(null)));
+        awaitsConfirmation = change.isUnconfirmed();
+        return withRemovals();
+    }
+
+    private Set<String> withRemovals() {
+        return clusters.entrySet().stream()
+                .filter(cluster -> cluster.getValue().hasRemovals())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** How a release came to be the adapter's, also if it has just left the ledger. */
+    Optional<Provenance> provenance(String cluster, String place, String id) {
+        return of(cluster)
+                .find(place, id)
+                .map(Entry::provenance)
+                .or(() -> Optional.ofNullable(left.getIfPresent(List.of(cluster, place, id))));
+    }
+
+    /**
+     * Says which releases of others may be taken over, in the place of what was said before.
+     *
+     * @param imports by cluster, as {@link ClusterLedger#imports}
+     */
+    synchronized void allowImports(Map<String, Map<String, String>> imports) throws BackendUnavailableException {
+        load();
+        Map<String, @Nullable ClusterLedger> next = new HashMap<>();
+        clusters.forEach(
+                (cluster, ledger) -> next.put(cluster, ledger.importing(imports.getOrDefault(cluster, Map.of()))));
+        write(next);
+    }
+
+    /** A place has been cleared or given up. A cluster that has no place left is forgotten. */
+    synchronized void leave(String cluster, String place, boolean isLast) throws BackendUnavailableException {
+        List<Entry> rest = of(cluster).releases().stream()
+                .filter(entry -> !entry.place().equals(place))
+                .toList();
+        write(Collections.singletonMap(cluster, isLast ? null : of(cluster).with(rest)));
+    }
+
+    At at(String cluster, Destination place) {
+        return at(cluster, place.place());
+    }
+
+    At at(String cluster, String place) {
+        return new At(cluster, place);
+    }
+
+    private ClusterLedger of(String cluster) {
+        ClusterLedger known = clusters.get(cluster);
+        return known != null ? known : ClusterLedger.empty(storage.generation());
+    }
+
+    private void write(Map<String, @Nullable ClusterLedger> next) throws BackendUnavailableException {
+        Map<String, @Nullable ClusterLedger> changed = new HashMap<>(next);
+        changed.entrySet().removeIf(one -> Objects.equals(one.getValue(), clusters.get(one.getKey())));
+        storage.writeLedgers(changed);
+        changed.forEach((cluster, ledger) -> {
+            of(cluster).releases().stream()
+                    .filter(entry -> ledger == null
+                            || ledger.find(entry.place(), entry.id()).isEmpty())
+                    .forEach(entry -> left.put(List.of(cluster, entry.place(), entry.id()), entry.provenance()));
+            clusters.compute(cluster, (_, _) -> ledger);
+        });
+    }
+
+    /** The ledger as one deployer needs it: one cluster's releases at one place. */
+    final class At {
+        private final String cluster;
+        private final String place;
+
+        private At(String cluster, String place) {
+            this.cluster = cluster;
+            this.place = place;
+        }
+
+        /** Whether the adapter may change a release. */
+        boolean owns(String id) {
+            return of(cluster)
+                    .find(place, id)
+                    .filter(entry -> entry.fate() != Fate.RELEASE)
+                    .isPresent();
+        }
+
+        List<String> ids() {
+            return of(cluster).releases().stream()
+                    .filter(entry -> entry.place().equals(place))
+                    .map(Entry::id)
+                    .toList();
+        }
+
+        boolean isImported(String id) {
+            return of(cluster).imports().containsKey(id);
+        }
+
+        /** Whether the configuration says that this release's version may go backwards. */
+        boolean allowsDowngrade(String id) {
+            return wanted(id).filter(ClusterPlan.Deployment::allowsDowngrade).isPresent();
+        }
+
+        private Optional<ClusterPlan.Deployment> wanted(String id) {
+            return Optional.ofNullable(plans.get(cluster))
+                    .filter(plan -> plan.destination().place().equals(place))
+                    .flatMap(plan -> plan.deploymentOf(id));
+        }
+
+        /**
+         * Enters the releases that are not in the ledger yet. One that exists and has left the configuration meanwhile is not adopted.
+         *
+         * @param exists tells by its id whether a release is at the cluster already
+         */
+        void claim(Collection<String> ids, Predicate<String> exists) throws BackendUnavailableException {
+            if (ids.stream().allMatch(id -> of(cluster).find(place, id).isPresent())) {
+                return;
+            }
+            synchronized (ReleaseLedger.this) {
+                ClusterLedger ledger = of(cluster);
+                List<Entry> releases = new ArrayList<>(ledger.releases());
+                Map<String, String> imports = new HashMap<>(ledger.imports());
+                for (String id : ids) {
+                    Provenance provenance = exists.test(id) ? Provenance.ADOPTED : Provenance.CREATED;
+                    var entry = new Entry(place, id, "", provenance, Fate.UNINSTALL, false, 0, imports.remove(id));
+                    Optional<ClusterPlan.Deployment> wanted = wanted(id);
+                    if (ledger.find(place, id).isEmpty() && (wanted.isPresent() || provenance == Provenance.CREATED)) {
+                        releases.add(wanted.map(entry::wantedBy).orElse(entry));
+                    }
+                }
+                write(Map.of(cluster, ledger.with(releases).importing(imports)));
+            }
+        }
+
+        /** The releases to uninstall now. */
+        Set<String> due() {
+            ClusterLedger ledger = of(cluster);
+            return ledger.at(place, Fate.UNINSTALL)
+                    .filter(entry -> delay(ledger, entry).isEmpty())
+                    .map(Entry::id)
+                    .collect(Collectors.toSet());
+        }
+
+        /** The releases that are to lose their labels. */
+        Set<String> toRelease() {
+            return of(cluster).at(place, Fate.RELEASE).map(Entry::id).collect(Collectors.toSet());
+        }
+
+        /** Why a release that was removed is not uninstalled yet; empty if none waits. */
+        Optional<String> waiting() {
+            ClusterLedger ledger = of(cluster);
+            return ledger.at(place, Fate.UNINSTALL)
+                    .flatMap(entry -> delay(ledger, entry)
+                            .map(why -> "the uninstall of " + ReleaseSpec.title(entry.id()) + " waits for " + why)
+                            .stream())
+                    .findFirst();
+        }
+
+        private Optional<String> delay(ClusterLedger ledger, Entry entry) {
+            Instant heldUntil = Instant.ofEpochSecond(Math.max(ledger.heldUntil(), entry.heldUntil()));
+            if (Instant.now().isBefore(heldUntil)) {
+                return Optional.of("a hold that lasts until " + heldUntil);
+            }
+            return awaitsConfirmation ? Optional.of("the confirmation of a commit") : Optional.empty();
+        }
+
+        /** These releases are gone, or have lost their labels. One that has come back into the configuration meanwhile keeps its entry. */
+        void removed(Set<String> ids) throws BackendUnavailableException {
+            if (ids.isEmpty()) {
+                return;
+            }
+            synchronized (ReleaseLedger.this) {
+                List<Entry> rest = of(cluster).releases().stream()
+                        .filter(entry -> entry.fate() == Fate.WANTED
+                                || !entry.place().equals(place)
+                                || !ids.contains(entry.id()))
+                        .toList();
+                write(Map.of(cluster, of(cluster).with(rest)));
+            }
+        }
+
+        /** What runs under this id lacks the labels: somebody has taken the release away, or put their own in its place. */
+        void disown(String id) throws BackendUnavailableException {
+            synchronized (ReleaseLedger.this) {
+                List<Entry> rest = of(cluster).releases().stream()
+                        .filter(entry -> !entry.is(place, id))
+                        .toList();
+                if (rest.size() < of(cluster).releases().size()) {
+                    write(Map.of(cluster, of(cluster).with(rest)));
+                }
+            }
+        }
+
+        /** Those of these releases with the adapter's labels that neither the ledger nor the configuration has. */
+        Set<String> leftBehind(Collection<String> labelled) {
+            return labelled.stream()
+                    .filter(id ->
+                            of(cluster).find(place, id).isEmpty() && wanted(id).isEmpty())
+                    .collect(Collectors.toSet());
+        }
+    }
+}
