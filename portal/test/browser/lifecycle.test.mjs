@@ -86,6 +86,25 @@ it('starts a rollout, follows its waves, and pauses and aborts it', async () => 
   await row(page, 'edge-01').getByText('1.0.0').waitFor();
 });
 
+it('shows an uninstall first, and asks before the commit and before its undo', async () => {
+  const { id } = await portal.request('POST', '/api/v1/change-sets', {});
+  const operation = { operation: 'replace', target: 'edge', path: '/cluster[name=edge-10]/label[name=tier]/value', value: 'Edge' };
+  await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations: [operation] });
+  const page = await portal.signedIn('changes');
+  await page.getByRole('alert').getByText('uninstalls the release sd-core/sd-core').waitFor();
+  assert.ok(await page.getByRole('button', { name: 'Commit' }).isDisabled());
+  assert.deepEqual(await findings(page, width => portal.picture(page, `effects ${width}`)), []);
+  await page.getByLabel('I accept the 2 effects').check();
+  await page.getByRole('button', { name: 'Commit' }).click();
+  await page.waitForURL(/history/);
+
+  const { transaction } = await portal.request('PUT', `${DATA}?path=/cluster[name=edge-10]/label[name=tier]`, { name: 'tier', value: 'edge' });
+  await page.goto(`${portal.url}/portal/history/${transaction}`);
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await page.getByRole('alert').getByText('uninstalls the release monitoring/monitoring').waitFor();
+  assert.ok(await page.getByRole('button', { name: 'Undo it now' }).isDisabled());
+});
+
 it('shows each backend of a target with its own state', async () => {
   const backend = { name: 'archive', adapter: 'git', option: [{ name: 'repository', value: `${portal.folder}/none.git` }] };
   const place = '/api/v1/targets/system/data?path=/system/targets/target[name=edge]/backend[name=archive]';

@@ -9,6 +9,7 @@ export type ChangeSet = components['schemas']['ChangeSetSummary'];
 export type Change = components['schemas']['PlannedChange'];
 export type Review = components['schemas']['Review'];
 /** One difference that the changes make, whatever their number. */
+export type Effect = components['schemas']['ApiEffect'];
 export type Edit = Review['edits'][number];
 export type Committed = components['schemas']['ApiChange'];
 

@@ -1,6 +1,6 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
-import { Edit, Operation } from './change-sets';
+import { Edit, Effect, Operation } from './change-sets';
 import { Http, Query } from './http';
 import { Problem, Violation } from './problem';
 import { QueryOf, url } from './url';
@@ -36,9 +36,9 @@ export class Transactions {
   }
 
   /** What undoing a transaction would change now; fails where that is not possible. */
-  async previewUndo(index: number): Promise<Edit[]> {
-    const { targets } = await this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, { 'dry-run': true });
-    return editsOf(targets);
+  async previewUndo(index: number): Promise<{ edits: Edit[]; effects: Effect[] }> {
+    const { targets, effects } = await this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, { 'dry-run': true });
+    return { edits: editsOf(targets), effects: effects ?? [] };
   }
 
   /** Undoes a transaction with another one, or asks for the approval that this needs. */

@@ -4,10 +4,12 @@ import { Approvals, approvers } from '../../api/approvals';
 import { Session } from '../../api/session';
 import { editsOf } from '../../api/transactions';
 import { Basket } from '../../basket/basket';
+import { AcceptEffects } from '../../ui/accept-effects';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { ConfirmWithin } from '../../ui/confirm-within';
 import { EditsTable } from '../../ui/edits-table';
+import { EffectsNote } from '../../ui/effects-note';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
@@ -17,7 +19,7 @@ import { STATUS } from './words';
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
   selector: 'tt-approval',
-  imports: [Ago, ConfirmWithin, EditsTable, Pill, ProblemNote, RouterLink],
+  imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink],
   templateUrl: './approval.html',
   styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; }',
 })
@@ -42,6 +44,7 @@ export class ApprovalPage {
   protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
   protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
   protected readonly me = computed(() => this.session.person()?.name);
+  protected readonly mayCommit = computed(() => this.shown()?.status === 'approved' && !!this.shown()?.changeSet && this.shown()?.author === this.me());
   protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
 
   constructor() {

@@ -3,10 +3,12 @@ import { Router, RouterLink } from '@angular/router';
 import { Approvals, approvers } from '../../api/approvals';
 import { Conflict } from '../../api/problem';
 import { Basket } from '../../basket/basket';
+import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { CommandCard } from '../../ui/command-card';
 import { ConfirmWithin } from '../../ui/confirm-within';
 import { EditsTable } from '../../ui/edits-table';
+import { EffectsNote } from '../../ui/effects-note';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
@@ -17,7 +19,7 @@ import { ConflictNote } from './conflict-note';
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [CommandCard, ConfirmWithin, ConflictNote, EditsTable, Empty, Pill, ProblemNote, RouterLink, ViolationNote],
+  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, Pill, ProblemNote, RouterLink, ViolationNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })

@@ -4,14 +4,16 @@ import { Problem } from '../../api/problem';
 import { Transaction, Transactions } from '../../api/transactions';
 import { named } from '../../model/objects';
 import { parsePath } from '../../model/path';
+import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
+import { EffectsNote } from '../../ui/effects-note';
 import { ProblemNote } from '../../ui/problem-note';
 
 /** What undoing a change would do, before it is done: the values that come back, or what is in the way. */
 @Component({
   selector: 'tt-undo-card',
-  imports: [EditsTable, ProblemNote, RouterLink],
+  imports: [AcceptEffects, EditsTable, EffectsNote, ProblemNote, RouterLink],
   templateUrl: './undo-card.html',
   styles: ':host { display: grid; gap: 12px; margin-top: 16px; border-color: var(--accent); } ul { display: grid; gap: 3px; }',
   host: { class: 'card' },
@@ -27,6 +29,7 @@ export class UndoCard {
     params: () => this.transaction().transaction,
     loader: ({ params }) => this.api.previewUndo(params),
   });
+  protected readonly undone = computed(() => (this.preview.hasValue() ? this.preview.value() : { edits: [], effects: [] }));
   /** Places that somebody has changed since: undoing would lose that. */
   protected readonly conflicts = computed(() =>
     (this.preview.error() ? Problem.from(this.preview.error()).conflicts : []).map(({ target, path }) => ({ target, path, ...named(target, parsePath(path)) })),

@@ -1,6 +1,6 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
-import { ChangeSets, Edit } from '../../api/change-sets';
+import { ChangeSets, Edit, Effect } from '../../api/change-sets';
 import { writeAccess } from '../../api/rights';
 import { SYSTEM } from '../../api/targets';
 import { Loop, Telemetry } from '../../api/telemetry';
@@ -10,6 +10,7 @@ import { child, formatPath, parsePath } from '../../model/path';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
+import { EffectsNote } from '../../ui/effects-note';
 import { latest } from '../../ui/latest';
 import { Outcome } from '../../ui/outcome';
 import { Pill } from '../../ui/pill';
@@ -20,7 +21,7 @@ import { MODE } from './words';
 /** One loop: what waits for a reviewer, what holds it back, and what it did. */
 @Component({
   selector: 'tt-loop',
-  imports: [Ago, EditsTable, Outcome, Pill, ProblemNote, RouterLink],
+  imports: [Ago, EditsTable, EffectsNote, Outcome, Pill, ProblemNote, RouterLink],
   templateUrl: './loop.html',
   styles:
     '.card, tt-problem { margin-top: 16px; } section { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; overflow-wrap: anywhere; }',
@@ -33,6 +34,8 @@ export class LoopPage {
   protected readonly words = MODE;
   protected readonly modes = Object.keys(MODE) as Loop['mode'][];
   protected readonly attempt = new Attempt();
+  /** The destructive effects that have been shown, by proposal. */
+  protected readonly effects = signal<Record<string, Effect[] | undefined>>({});
   readonly name = input.required<string>();
 
   private readonly entry = computed(() => child(parsePath('/system/loops'), 'loop', { name: this.name() }));
@@ -66,8 +69,13 @@ export class LoopPage {
     });
   }
 
+  /** A proposal that destroys something is committed only when that has been shown. */
   protected commit(id: string): Promise<void> {
-    return this.act(() => this.changeSets.commit(id, ''));
+    return this.act(async () => {
+      const { effects } = await this.changeSets.review(id);
+      if (effects && JSON.stringify(effects) !== JSON.stringify(this.effects()[id])) this.effects.update(shown => ({ ...shown, [id]: effects }));
+      else await this.changeSets.commit(id, '');
+    });
   }
 
   protected discard(id: string): Promise<void> {

@@ -88,6 +88,7 @@ final class ApprovalActions {
                         .strip());
             }
             lines.addAll(printer.difference(request.path("changes")));
+            lines.addAll(printer.effects(request));
             return lines;
         }
     }

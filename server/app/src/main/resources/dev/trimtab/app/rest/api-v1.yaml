@@ -3385,6 +3385,7 @@ components:
               target: {type: string}
               edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}}
               migrated: {$ref: '#/components/schemas/ApiMigrated'}
+        effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do now that an undo cannot repair; only where one open request is read.'}
         transaction: {type: integer, format: int64, description: That it became; only where one request is read.}
     PlannedChange:
       type: object

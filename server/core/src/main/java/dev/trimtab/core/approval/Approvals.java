@@ -15,6 +15,7 @@ import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.changeset.ConflictsException;
 import dev.trimtab.core.changeset.Review;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.VisibleChanges;
@@ -351,6 +352,13 @@ public final class Approvals {
         Map<TargetId, TargetChange> seen = new TreeMap<>();
         requests.changes(request).forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
         return seen;
+    }
+
+    /** What a request that is still open would destroy now. */
+    public List<DestructiveEffect> effects(Principal principal, View view) {
+        return view.status().isOpen()
+                ? services.transactions().effects(principal, requests.changes(view.request()))
+                : List.of();
     }
 
     /** Approves or rejects a request. An approval can be turned into a rejection until the change is committed. */

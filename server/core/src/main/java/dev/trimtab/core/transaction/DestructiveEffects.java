@@ -9,17 +9,22 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +43,26 @@ final class DestructiveEffects {
 
     void askOf(EffectSource backends) {
         source = backends;
+    }
+
+    boolean arePossible(Set<TargetId> changed) {
+        EffectSource backends = source;
+        return backends != null && changed.stream().anyMatch(backends::mayHaveEffects);
+    }
+
+    /** The operations that make a difference once more. */
+    static List<Operation> operations(Map<TargetId, TargetChange> changes) {
+        return changes.entrySet().stream()
+                .filter(change -> change.getValue().migrated().isEmpty())
+                .flatMap(change -> change.getValue().edits().stream().map(edit -> operation(change.getKey(), edit)))
+                .toList();
+    }
+
+    private static Operation operation(TargetId target, Edit edit) {
+        return edit instanceof Edit.Put put
+                ? new Operation.Replace(
+                        target, put.path(), new Value.Json(put.json().getBytes(StandardCharsets.UTF_8), true))
+                : new Operation.Delete(target, edit.path());
     }
 
     /** The effects of each removal of a target that a command may lead to. Once it is committed, the adapters are gone. */
@@ -74,7 +99,7 @@ final class DestructiveEffects {
     List<DestructiveEffect> of(
             Command command, Map<TargetId, Candidate.Part> parts, Map<TargetId, List<DestructiveEffect>> removals) {
         EffectSource backends = source;
-        if (backends == null || (removals.isEmpty() && parts.keySet().stream().noneMatch(backends::mayHaveEffects))) {
+        if (backends == null || (removals.isEmpty() && !arePossible(parts.keySet()))) {
             return List.of();
         }
         Candidate.Part system = parts.get(TargetId.SYSTEM);

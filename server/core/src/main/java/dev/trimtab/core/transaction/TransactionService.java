@@ -30,6 +30,7 @@ import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.QuotedKeys;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.commit.CommitThread;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
@@ -66,6 +67,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -375,11 +377,14 @@ public final class TransactionService implements AutoCloseable {
      */
     public Preview preview(Command command) {
         checkBounds(command);
+        return preview(command, mistakes -> authorize(command, Action.WRITE, mistakes));
+    }
+
+    private Preview preview(Command command, Function<Mistakes, List<Operation>> allowedOperations) {
         Answers answers = Answers.none();
         for (int i = 0; i <= settings.preparationsMax(); i++) {
             Mistakes mistakes = Mistakes.tolerated(command);
-            var allowed = new Command(
-                    command.principal(), authorize(command, Action.WRITE, mistakes), "", "", Map.of(), true);
+            var allowed = new Command(command.principal(), allowedOperations.apply(mistakes), "", "", Map.of(), true);
             try {
                 Preview preview = committer.previews().of(allowed, mistakes, answers);
                 return preview.seen(
@@ -394,6 +399,15 @@ public final class TransactionService implements AutoCloseable {
     /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
     public List<DestructiveEffect> effects(Principal principal, Preview preview) {
         return effects.seenBy(principal, effects.of(preview));
+    }
+
+    /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */
+    public List<DestructiveEffect> effects(Principal principal, Map<TargetId, TargetChange> changes) {
+        if (!effects.arePossible(changes.keySet())) {
+            return List.of();
+        }
+        var command = new Command(principal, DestructiveEffects.operations(changes));
+        return effects(principal, preview(command, _ -> command.operations()));
     }
 
     /** Whether a preview would still come to the same, as far as the configurations decide it. */

@@ -108,6 +108,7 @@ public record ApprovalResource(Approvals approvals, History history, ChangeSetRe
 
     private void answer(Context ctx, Principal principal, View view) {
         ObjectNode body = summary(view);
+        Changes.addEffects(approvals.effects(principal, view), body);
         ArrayNode changes = body.putArray("changes");
         new TreeMap<>(approvals.changes(principal, view))
                 .forEach((target, change) ->

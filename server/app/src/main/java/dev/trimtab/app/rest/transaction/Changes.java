@@ -210,7 +210,7 @@ public final class Changes {
         addEffects(services.transactions().effects(principal, preview), body);
     }
 
-    private static void addEffects(List<DestructiveEffect> effects, ObjectNode body) {
+    public static void addEffects(List<DestructiveEffect> effects, ObjectNode body) {
         effects.forEach(effect -> body.withArrayProperty("effects")
                 .addObject()
                 .put("target", effect.target().value())
