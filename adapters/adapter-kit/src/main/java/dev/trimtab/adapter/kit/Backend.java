@@ -57,6 +57,12 @@ public interface Backend extends AutoCloseable {
         return List.of();
     }
 
+    /** As {@link #preview(TargetId, Configuration)}, for a change that may be an {@linkplain ChangeInfo#isUndo undo}. */
+    default List<Preview> preview(TargetId target, Configuration configuration, boolean isUndo)
+            throws BackendException {
+        return preview(target, configuration);
+    }
+
     /**
      * Tells, once and before the first {@link #apply}, what the system accepted before the adapter was restarted. Returns at
      * once; the backend compares and repairs in its own time.

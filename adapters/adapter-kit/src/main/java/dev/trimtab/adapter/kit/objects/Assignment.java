@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import org.jspecify.annotations.Nullable;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ final class Assignment {
     private final boolean isTranslated;
     private volatile List<Assignment> earlier = List.of();
     private volatile boolean isDone;
+    private volatile @Nullable List<WantedObject> undoneTo;
 
     /** @param isTranslated false if the configuration cannot be translated for the system; then it keeps what it holds */
     Assignment(List<WantedObject> wanted, Optional<TransactionInfo> transaction, boolean isTranslated) {
@@ -32,6 +34,21 @@ final class Assignment {
         earlier = List.copyOf(waiting.subList(Math.max(0, waiting.size() - EARLIER_MAX), waiting.size()));
     }
 
+    /** Says that an undo led to it. */
+    void markAsUndo() {
+        undoneTo = wanted;
+    }
+
+    /** Takes over the undo that its predecessor has not carried out. */
+    void inheritUndo(Assignment before) {
+        undoneTo = before.undoneTo;
+    }
+
+    /** What the last undo wanted, if the system may not have got that yet. */
+    Optional<List<WantedObject>> undoneTo() {
+        return Optional.ofNullable(undoneTo);
+    }
+
     /** What has to be sent first, the oldest first. */
     List<Assignment> earlier() {
         return earlier.stream().filter(one -> !one.isDone).toList();
@@ -40,6 +57,7 @@ final class Assignment {
     /** The system has accepted or refused it. */
     void done() {
         isDone = true;
+        undoneTo = null;
         earlier = List.of();
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 
@@ -19,6 +20,13 @@ public interface Batch extends AutoCloseable {
 
     /** As {@link SystemClient#delete}. */
     void delete(ObjectKey key) throws BackendException;
+
+    /** As {@link SystemClient#release}. */
+    default void release(ObjectKey key, Optional<WantedObject> original) throws BackendException {
+        if (original.isPresent()) {
+            put(original.get(), true);
+        }
+    }
 
     /** Returns when the system has accepted all writes. */
     void commit() throws BackendException;

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -31,7 +32,7 @@ final class Change {
     private final Ledger ledger;
     private final SystemsHealth health;
     private final Function<URI, Watched> systems;
-    private final Optional<TransactionInfo> transaction;
+    private final ChangeInfo info;
     private final Map<URI, BackendException> failures = new ConcurrentSkipListMap<>();
 
     /** @param wanted what each system is to hold; nothing at the others */
@@ -41,8 +42,8 @@ final class Change {
             Ledger ledger,
             SystemsHealth health,
             Function<URI, Watched> systems,
-            Optional<TransactionInfo> transaction) {
-        this.transaction = transaction;
+            ChangeInfo info) {
+        this.info = info;
         this.target = target;
         this.wanted = wanted;
         this.ledger = ledger;
@@ -58,6 +59,10 @@ final class Change {
      */
     void apply(Map<URI, Recovery> recoveries) throws BackendException {
         recoveries.entrySet().removeIf(at -> isRecovered(at.getKey(), at.getValue()));
+        if (info.isUndo()) {
+            recoveries.values().forEach(Recovery::noteUndo);
+        }
+        noteWanted(info.isUndo());
         refuseUntranslated();
         Map<URI, List<WantedObject>> first = parts(wanted.keySet(), wanted.keySet());
         tell(first);
@@ -66,6 +71,7 @@ final class Change {
         Map<URI, List<WantedObject>> then = parts(concerned, failures.keySet());
         then.entrySet().removeIf(part -> part.getValue().equals(first.get(part.getKey())));
         tell(then);
+        noteWanted(false); // an object that has moved is wanted under its new key
         Set<URI> present = new HashSet<>(wanted.keySet());
         present.addAll(ledger.presentSystems());
         present.addAll(recoveries.keySet());
@@ -93,11 +99,26 @@ final class Change {
                     .assign(
                             target,
                             objects(wanted, ledger, system),
-                            transaction,
+                            info,
                             part == null ? null : part.refusal())) {
                 watched.wake();
             }
         }
+        if (info.isUndo()) {
+ ledger.save();
+}
+    }
+
+    /** An undo is on the disk when it returns: if it fails, the next change must not delete what it was to release. */
+    private void noteWanted(boolean isUndo) {
+        for (URI system : ledger.presentSystems()) {
+            if (isUndo || ledger.hasUndone(system)) {
+                systems.apply(system).system().noteWanted(target, objects(wanted, ledger, system), isUndo);
+            }
+        }
+        if (isUndo) {
+ ledger.save();
+}
     }
 
     /** What a system is to hold, with what it keeps of nodes that could not be translated. */
@@ -183,7 +204,7 @@ final class Change {
     private void tell(URI system, List<WantedObject> part) {
         Watched watched = systems.apply(system);
         try {
-            watched.system().apply(target, part, transaction);
+            watched.system().apply(target, part, info.transaction());
         } catch (BackendException e) {
             failures.put(system, e);
         } finally {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -18,6 +19,21 @@ public interface ClientContext {
      * <p>An answer can be lost. So a client looks for an object without an identifier by its name before it creates it.
      */
     void identify(ObjectKey key, JsonNode identifier);
+
+    /** The object of the ledger to which its system assigned this identifier. Empty for a foreign object, whatever marks it has. */
+    default Optional<ObjectKey> key(ObjectKind kind, URI endpoint, JsonNode identifier) {
+        return Optional.empty();
+    }
+
+    /** Empty until a change that its system accepted as a whole has made the object the adapter's own. */
+    default Optional<Ownership> ownership(ObjectKey key) {
+        return Optional.empty();
+    }
+
+    /** The kit asks it before each call that writes. A client that reads or waits within such a call asks again before it writes. */
+    default Fence fence() {
+        return Fence.NONE;
+    }
 
     /**
      * A copy of a body with the identifier in place of each {@link ObjectKey#reference}.

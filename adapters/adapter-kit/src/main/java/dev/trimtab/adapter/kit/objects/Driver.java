@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Optional;
+import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -33,6 +35,7 @@ final class Driver {
     private final URI system;
     private final SystemClient client;
     private final Ledgers ledgers;
+    private final Fence fence;
     private final Others others;
     private final Duration repeatAfter;
     private final Clock clock;
@@ -40,7 +43,8 @@ final class Driver {
     private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
 
     /** @param repeatAfter how old news must be before they are told again to a system that does not say whether it has them */
-    Driver(URI system, SystemClient client, Ledgers ledgers, Duration repeatAfter, Clock clock) {
+    Driver(URI system, SystemClient client, Ledgers ledgers, Fence fence, Duration repeatAfter, Clock clock) {
+        this.fence = fence;
         this.system = system;
         this.client = client;
         this.ledgers = ledgers;
@@ -51,8 +55,8 @@ final class Driver {
     }
 
     /**
-     * Sends what an endpoint has not accepted yet, deletes what is not wanted any more, and gives others back what was theirs. Stops at the
-     * first failure, with everything before it in the ledger. A system that converges in the background gets the rest after a refusal.
+     * Sends what an endpoint has not accepted yet, deletes or releases what is not wanted any more, and gives others back what was theirs.
+     * Stops at the first failure, with everything before it in the ledger. A system that converges in the background gets the rest after a refusal.
      *
      * @return whether there was anything to send
      */
@@ -70,8 +74,10 @@ final class Driver {
             List<WantedObject> harmed = client.harmed(
                     Lazy.map(() -> held(ledger, endpoint, read)),
                     Lazy.list(() -> at(endpoint, goal.all(), overwritten)));
-            try (var writes = new Writes(client, ledger, endpoint, goal.transaction())) {
-                new Run(target, plan, writes, refused).carryOut(harmed, found);
+            Map<ObjectKey, WantedObject> originals = others.originals(ledger, endpoint, plan.deletes());
+            fence.check();
+            try (var writes = new Writes(client, ledger, fence, endpoint, goal.transaction())) {
+                new Run(target, plan, writes, refused).carryOut(harmed, found, originals);
             }
         }
         if (!refused.isEmpty()) {
@@ -99,7 +105,7 @@ final class Driver {
             this.refused = refused;
         }
 
-        private void carryOut(List<WantedObject> harmed, Map<ObjectKey, ObjectNode> found) throws BackendException {
+        private void carryOut(List<WantedObject> harmed, Map<ObjectKey, ObjectNode> found, Map<ObjectKey, WantedObject> originals) throws BackendException {
             List<WantedObject> claimed =
                     Stream.concat(plan.puts().stream(), harmed.stream()).toList();
             Set<ObjectKey> unsent = ledger.missing(claimed);
@@ -111,13 +117,19 @@ final class Driver {
                 Set<ObjectKey> unfinished =
                         harmed.stream().map(WantedObject::key).collect(Collectors.toSet());
                 for (WantedObject object : plan.puts()) {
+                    fence.check();
                     boolean isKnown = !unsent.remove(object.key()) || found.containsKey(object.key());
                     put(object, isKnown, !unfinished.contains(object.key()));
                 }
                 for (ObjectKey key : plan.deletes()) {
-                    delete(key);
+                    if (ledger.isUndone(key)) {
+                        release(key, Optional.ofNullable(originals.get(key)));
+                    } else {
+                        delete(key);
+                    }
                 }
                 for (WantedObject object : harmed) {
+                    fence.check();
                     put(object, true, true);
                 }
                 writes.commit();
@@ -150,16 +162,42 @@ final class Driver {
         /** What others had there may be refused: that does not keep the target from its change. */
         private void onRefusal(WantedObject object, BackendRefusedException e) throws BackendRefusedException {
             if (plan.returned().contains(object.key())) {
-                log.atWarn()
-                        .addKeyValue("target", target)
-                        .addKeyValue("object", object.key())
-                        .addKeyValue("reason", e.reason())
-                        .log("object of others stays overwritten: the system refuses what it was");
+                warnOverwritten(object.key(), e);
                 ledger.noteReturned(object.key());
                 return;
             }
             goOnAfter(e);
             refusals.add(object, e);
+        }
+
+        private void warnOverwritten(ObjectKey key, BackendRefusedException refusal) {
+            log.atWarn()
+                    .addKeyValue("target", target)
+                    .addKeyValue("object", key)
+                    .addKeyValue("reason", refusal.reason())
+                    .log("object of others stays overwritten: the system refuses what it was");
+        }
+
+        private void release(ObjectKey key, Optional<WantedObject> original) throws BackendException {
+            try {
+                writes.release(key, original);
+            } catch (BackendRefusedException e) {
+                if (original.isPresent()) {
+                    warnOverwritten(key, e);
+                    release(key, Optional.empty());
+                } else {
+                    goOnAfter(e);
+                }
+                return;
+            }
+            writes.whenAccepted(() -> {
+                toldAt.remove(key);
+                ledger.noteReleased(system, key);
+                log.atInfo()
+                        .addKeyValue("target", target)
+                        .addKeyValue("object", key)
+                        .log("object released");
+            });
         }
 
         private void goOnAfter(BackendRefusedException refusal) throws BackendRefusedException {
@@ -180,7 +218,7 @@ final class Driver {
             }
             writes.whenAccepted(() -> {
                 toldAt.remove(key);
-                ledger.noteGone(system, key);
+                ledger.noteDeleted(system, key);
                 log.atInfo()
                         .addKeyValue("target", target)
                         .addKeyValue("object", key)

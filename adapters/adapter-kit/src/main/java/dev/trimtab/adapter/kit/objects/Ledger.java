@@ -1,5 +1,9 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
+import dev.trimtab.model.Path;
+import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.TransactionInfo;
@@ -27,7 +31,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which objects the adapter made for one target, and what their systems accepted: a file, so that a restarted adapter knows what is its own
+ * Which objects the adapter made or adopted for one target, and what their systems accepted: a file, so that a restarted adapter knows what is its own
  * to change and to delete.
  *
  * <p>An object is written down as claimed, its content in doubt, before its system is told of it. So nothing that the adapter
@@ -43,13 +47,22 @@ final class Ledger {
     private Set<ObjectKey> unsaved = new HashSet<>();
     private final Map<URI, SystemEntries> systems = new HashMap<>();
     private final ReentrantLock saving = new ReentrantLock();
+    private final Map<Identifier, ObjectKey> identified = new HashMap<>();
+    private final Departures departures;
+
+    private record Identifier(ObjectKind kind, URI endpoint, String json) {
+        Identifier(ObjectKey key, JsonNode identifier) {
+            this(key.kind(), key.endpoint(), identifier.toString());
+        }
+    }
 
     /** Reads the ledger of an earlier run, if there was one. */
     Ledger(LedgerStore store, InstantSource clock) throws IOException {
         this.store = store;
         this.clock = clock;
         this.entries = new ConcurrentSkipListMap<>(store.read());
-        entries.forEach((key, entry) -> index(entry.system()).add(key, entry));
+        this.departures = new Departures(clock);
+        entries.forEach(this::index);
     }
 
     /** Everything that the adapter has sent and that may be at a system, or may still arrive there. */
@@ -140,6 +153,14 @@ final class Ledger {
                 entry -> Optional.ofNullable(entry.borrowed()).map(Borrowed::found));
     }
 
+    /** Those of these objects that are to be released, as they were found, where that is known. */
+    synchronized List<WantedObject> originals(URI system, List<ObjectKey> keys) {
+        return objects(
+                system,
+                keys.stream().filter(this::isUndone).toList(),
+                entry -> Optional.ofNullable(entry.adoption()).map(Adoption::original));
+    }
+
     private List<WantedObject> objects(
             URI system, Collection<ObjectKey> keys, Function<LedgerEntry, Optional<ObjectNode>> body) {
         List<WantedObject> objects = new ArrayList<>();
@@ -153,6 +174,93 @@ final class Ledger {
     /** What the system assigned to an object. */
     synchronized Optional<JsonNode> identifier(ObjectKey key) {
         return Optional.ofNullable(entries.get(key)).map(LedgerEntry::identifier);
+    }
+
+    /** The object to which its system assigned an identifier. */
+    synchronized Optional<ObjectKey> key(ObjectKind kind, URI endpoint, JsonNode identifier) {
+        return Optional.ofNullable(identified.get(new Identifier(kind, endpoint, identifier.toString())));
+    }
+
+    /** Empty unless a change that its system accepted as a whole has made the object the adapter's own. */
+    synchronized Optional<Ownership> ownership(ObjectKey key) {
+        return Optional.ofNullable(entries.get(key))
+                .filter(entry -> entry.settled() != null)
+                .map(LedgerEntry::ownership);
+    }
+
+    /**
+     * The ownership of an object before a change that removes it, whether or not that change has been applied.
+     *
+     * @param isMovable whether the object of another node may have taken its key
+     */
+    synchronized Ownership ownershipBefore(WantedObject object, boolean isMovable) {
+        return departures
+                .of(object)
+                .or(() -> Optional.ofNullable(entries.get(object.key()))
+                        .filter(entry -> !isMovable || entry.origin().equals(object.origin()))
+                        .map(LedgerEntry::ownership))
+                .orElse(Ownership.CREATED);
+    }
+
+    /**
+     * The configuration has changed. In memory until {@link #save}.
+     *
+     * @param isWanted says whether it has the object with this key and origin
+     * @param isUndo whether the adopted objects that it lacks are to be released. Those that an earlier undo left stay so marked
+     */
+    synchronized void noteWanted(URI system, BiPredicate<ObjectKey, Path> isWanted, boolean isUndo) {
+        for (ObjectKey key : List.copyOf(isUndo ? at(system).present() : at(system).undone())) {
+            change(key, entry -> entry.undone(!isWanted.test(key, entry.origin())));
+        }
+    }
+
+    /** Whether an object that is not wanted is released instead of deleted. */
+    synchronized boolean isUndone(ObjectKey key) {
+        LedgerEntry entry = entries.get(key);
+        return entry != null && entry.isUndone();
+    }
+
+    synchronized boolean hasUndone(URI system) {
+        return !at(system).undone().isEmpty();
+    }
+
+    /** Which objects get another key on the way to a goal. One without an identifier could not be found then, and does not move. */
+    synchronized Moves moves(URI system, Goal goal, Predicate<ObjectKind> isMovable) {
+        Map<ObjectKey, Path> origins = new HashMap<>();
+        Set<ObjectKey> fixed = new HashSet<>();
+        for (ObjectKey key : present(system, goal)) {
+            LedgerEntry entry = Objects.requireNonNull(entries.get(key));
+            if (isMovable.test(key.kind())) {
+                if (entry.identifier() != null && entry.borrowed() == null) {
+                    origins.put(key, entry.origin());
+                } else if (entry.borrowed() != null) {
+                    fixed.add(key);
+                }
+            }
+        }
+        return Moves.of(
+                origins,
+                goal.objects().stream()
+                        .filter(object -> !fixed.contains(object.key()))
+                        .toList());
+    }
+
+    /** Gives entries their new keys, and answers the keys of those that had to make way. In memory until {@link #save}. */
+    synchronized List<ObjectKey> move(Moves moves) {
+        Map<ObjectKey, ObjectKey> all = new HashMap<>(moves.to());
+        for (ObjectKey key : moves.displaced()) {
+            ObjectKey aside = key.displaced();
+            while (entries.containsKey(aside)) {
+                aside = aside.displaced();
+            }
+            all.put(key, aside);
+            departures.add(key, Objects.requireNonNull(entries.get(key)));
+        }
+        Map<ObjectKey, LedgerEntry> moved = new HashMap<>();
+        all.forEach((from, to) -> moved.put(to, Objects.requireNonNull(entries.get(from))));
+        all.keySet().forEach(from -> put(from, null));
+        moved.forEach(this::put);
+        return moves.displaced().stream().map(all::get).toList();
     }
 
     /** The system has this identifier for an object. In memory until {@link #save}. */
@@ -191,6 +299,7 @@ final class Ledger {
      */
     synchronized void claim(Collection<WantedObject> objects, Map<ObjectKey, ObjectNode> found) {
         for (WantedObject object : objects) {
+            departures.remove(object);
             LedgerEntry present = entries.get(object.key());
             put(
                     object.key(),
@@ -199,7 +308,7 @@ final class Ledger {
     }
 
     /**
-     * An object was sent before the adapter lost its files. In memory until {@link #save}.
+     * An object was sent before the adapter lost its files. Nobody can tell whether it was there before. In memory until {@link #save}.
      *
      * @param isThere whether its system holds it so; if it holds nothing under that name, it may still arrive
      */
@@ -207,8 +316,12 @@ final class Ledger {
         LedgerEntry sent = LedgerEntry.first(object, null).with(Requests.LOST);
         put(
                 object.key(),
-                isThere ? sent.accepted(object.body(), clock.instant()).settled(object) : sent.gone(clock.instant()));
+                isThere ? sent.accepted(object.body(), clock.instant()).settled(object).with(provenance(object)) : sent.gone(clock.instant()));
         index(object.system()).baseline(null);
+    }
+
+    private static @Nullable Adoption provenance(WantedObject object) {
+        return object.key().kind().isReadable() ? Adoption.UNKNOWN : null;
     }
 
     /**
@@ -250,6 +363,19 @@ final class Ledger {
         change(key, entry -> entry.system().equals(system) ? entry.gone(clock.instant()) : entry);
     }
 
+    /** The adapter has deleted the object. In memory until {@link #save}. */
+    synchronized void noteDeleted(URI system, ObjectKey key) {
+        Optional.ofNullable(entries.get(key)).ifPresent(entry -> departures.add(key, entry));
+        noteGone(system, key);
+    }
+
+    /** An adopted object stays at its system, and is foreign from now on. In memory until {@link #save}. */
+    synchronized void noteReleased(URI system, ObjectKey key) {
+        Optional.ofNullable(entries.get(key)).ifPresent(entry -> departures.add(key, entry));
+        at(system).baseline(null);
+        put(key, null);
+    }
+
     /** The system may hold something else than it accepted, so that it has to be told again. In memory until {@link #save}. */
     synchronized void doubt(ObjectKey key) {
         change(key, LedgerEntry::doubted);
@@ -259,6 +385,7 @@ final class Ledger {
     synchronized void noteReturned(ObjectKey key) {
         LedgerEntry entry = entries.get(key);
         if (entry != null) {
+            departures.add(key, entry);
             LedgerEntry after = entry.with(entry.requests().answered(clock.instant()));
             put(key, after.requests().mayArrive(clock.instant()) ? after : null);
         }
@@ -290,6 +417,7 @@ final class Ledger {
 
     /** As {@link #tidy()}, at one system. */
     synchronized void tidy(URI system) {
+        departures.dropOld();
         gone(system).forEach(key -> change(key, UnaryOperator.identity()));
     }
 
@@ -310,9 +438,12 @@ final class Ledger {
         unsaved.add(key);
         if (before != null) {
             index(before.system()).remove(key);
+            if (before.identifier() != null) {
+                identified.remove(new Identifier(key, before.identifier()), key);
+            }
         }
         if (after != null) {
-            index(after.system()).add(key, after);
+            index(key, after);
         }
         if (before != null && after != null && !before.system().equals(after.system())) {
             index(before.system()).baseline(null);
@@ -320,6 +451,13 @@ final class Ledger {
         }
         if (before != null && index(before.system()).isEmpty()) {
             systems.remove(before.system());
+        }
+    }
+
+    private void index(ObjectKey key, LedgerEntry entry) {
+        index(entry.system()).add(key, entry);
+        if (entry.identifier() != null) {
+            identified.put(new Identifier(key, entry.identifier()), key);
         }
     }
 

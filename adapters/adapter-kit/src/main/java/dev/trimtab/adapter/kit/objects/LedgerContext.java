@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,8 +17,10 @@ final class LedgerContext implements ClientContext {
     private final Ledgers ledgers;
     private final Map<String, ObjectKind> kinds;
     private final Consumer<URI> onChange;
+    private final Fence fence;
 
-    LedgerContext(Ledgers ledgers, List<ObjectKind> kinds, Consumer<URI> onChange) {
+    LedgerContext(Ledgers ledgers, List<ObjectKind> kinds, Consumer<URI> onChange, Fence fence) {
+        this.fence = fence;
         this.ledgers = ledgers;
         this.kinds = kinds.stream().collect(Collectors.toMap(ObjectKind::name, kind -> kind));
         this.onChange = onChange;
@@ -31,6 +34,21 @@ final class LedgerContext implements ClientContext {
     @Override
     public void identify(ObjectKey key, JsonNode identifier) {
         ledgers.owning(key).ifPresent(ledger -> ledger.identify(key, identifier));
+    }
+
+    @Override
+    public Optional<ObjectKey> key(ObjectKind kind, URI endpoint, JsonNode identifier) {
+        return ledgers.key(kind, endpoint, identifier);
+    }
+
+    @Override
+    public Optional<Ownership> ownership(ObjectKey key) {
+        return ledgers.owning(key).flatMap(ledger -> ledger.ownership(key));
+    }
+
+    @Override
+    public Fence fence() {
+        return fence;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Optional;
+import dev.trimtab.adapter.kit.Provenance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.Path;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li><b>own</b>: the adapter made the object, or took it over with a change that was accepted as a whole. When it is not wanted any
- *       more, it is deleted.
+ *       more, it is deleted. If it was adopted and an undo took it out of the configuration, it is released instead.
  *   <li><b>borrowed</b>: somebody else made it, and the adapter writes over it for a change that is not accepted as a whole yet. When the
  *       change is taken back, it becomes again what it was.
  *   <li><b>gone</b>: the system does not hold it, but a request that got no answer may still make it. Then it is the adapter's own again.
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param settled what the object is by the last change that its system accepted as a whole; null if it was not in that
  * @param borrowed null for an object that is not borrowed
  * @param identifier what the system assigned to it; null if that is not known
+ * @param adoption null for an object that the adapter created
  */
 record LedgerEntry(
         URI system,
@@ -36,7 +39,18 @@ record LedgerEntry(
         @Nullable Borrowed borrowed,
         boolean isGone,
         Requests requests,
-        @Nullable JsonNode identifier) {
+        @Nullable JsonNode identifier,
+        @Nullable Adoption adoption) {
+
+    /**
+     * Of an object that was there before the adapter wrote it, or of which nobody can tell.
+     *
+     * @param original as it was found; null if that is not known
+     * @param isUndone whether an undo took it out of the configuration. That still counts when a later change is the first to arrive
+     */
+    record Adoption(@Nullable ObjectNode original, boolean isUndone) {
+        static final Adoption UNKNOWN = new Adoption(null, false);
+    }
 
     /**
      * An object of somebody else.
@@ -66,50 +80,72 @@ record LedgerEntry(
     static LedgerEntry first(WantedObject object, @Nullable ObjectNode found) {
         Borrowed borrowed = found == null ? null : new Borrowed(found, List.of(object.body()));
         return new LedgerEntry(
-                object.system(), object.origin(), null, null, borrowed, false, Requests.ANSWERED.begun(), null);
+                object.system(), object.origin(), null, null, borrowed, false, Requests.ANSWERED.begun(), null, found == null ? null : new Adoption(found, false));
     }
 
     /** It is about to be sent again; what its system holds is in doubt from now on. */
     LedgerEntry claimed(WantedObject object) {
         Borrowed present = borrowed == null ? null : borrowed.with(object.body());
         return new LedgerEntry(
-                object.system(), object.origin(), null, settled, present, false, requests.begun(), identifier);
+                object.system(), object.origin(), null, settled, present, false, requests.begun(), identifier, adoption);
     }
 
     /** It was not there, and was not sent after all. What is there under its name from now on was made by somebody else. */
     LedgerEntry unsent() {
-        return new LedgerEntry(system, origin, null, null, null, true, requests.ended(), null);
+        return new LedgerEntry(system, origin, null, null, null, true, requests.ended(), null, null);
     }
 
     LedgerEntry accepted(ObjectNode body, Instant now) {
-        return new LedgerEntry(system, origin, body, settled, borrowed, false, requests.answered(now), identifier);
+        return new LedgerEntry(system, origin, body, settled, borrowed, false, requests.answered(now), identifier, adoption);
     }
 
     /** The system may hold something else than it accepted. */
     LedgerEntry doubted() {
-        return new LedgerEntry(system, origin, null, settled, borrowed, false, requests, identifier);
+        return new LedgerEntry(system, origin, null, settled, borrowed, false, requests, identifier, adoption);
     }
 
     /** The system does not hold it. If it is settled, it is about to be sent again. */
     LedgerEntry gone(Instant now) {
-        return new LedgerEntry(system, origin, null, settled, null, settled == null, requests.answered(now), null);
+        Adoption rest = settled == null || adoption == null ? null : new Adoption(null, adoption.isUndone);
+        return new LedgerEntry(system, origin, null, settled, null, settled == null, requests.answered(now), null, rest);
     }
 
     LedgerEntry settled(WantedObject object) {
-        return new LedgerEntry(system, object.origin(), accepted, object.body(), null, false, requests, identifier);
+        return new LedgerEntry(system, object.origin(), accepted, object.body(), null, false, requests, identifier, adoption);
     }
 
     /** The system accepted a change as a whole, and this was not in it. */
     LedgerEntry unsettled() {
-        return new LedgerEntry(system, origin, null, null, borrowed, borrowed == null, requests, identifier);
+        return new LedgerEntry(system, origin, null, null, borrowed, borrowed == null, requests, identifier, borrowed == null ? null : adoption);
     }
 
     LedgerEntry with(Requests other) {
-        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, other, identifier);
+        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, other, identifier, adoption);
     }
 
+    /** With another identifier than before it is another object, and nobody can tell who made that. */
     LedgerEntry identified(JsonNode assigned) {
-        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, requests, assigned);
+        Adoption now = identifier == null || isSame(assigned, identifier) ? adoption : new Adoption(null, isUndone());
+        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, requests, assigned, now);
+    }
+
+    LedgerEntry with(@Nullable Adoption other) {
+        return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, requests, identifier, other);
+    }
+
+    /** Changes nothing for an object that the adapter created. */
+    LedgerEntry undone(boolean isUndone) {
+        return adoption == null ? this : with(new Adoption(adoption.original, isUndone));
+    }
+
+    boolean isUndone() {
+        return adoption != null && adoption.isUndone;
+    }
+
+    Ownership ownership() {
+        return adoption == null
+                ? Ownership.CREATED
+                : new Ownership(Provenance.ADOPTED, Optional.ofNullable(adoption.original));
     }
 
     /** Whether a change that does not touch the object has nothing to do for it. */

@@ -28,7 +28,8 @@ final class LedgerFile implements LedgerStore {
         for (String change : journal.read()) {
             for (JsonNode object : JSON.readTree(change)) {
                 if (object.has("system")) {
-                    entries.put(json.key(object), LedgerJson.entry(object));
+                    ObjectKey key = json.key(object);
+entries.put(key, LedgerJson.entry(key, object));
                 } else {
                     entries.remove(json.key(object));
                 }

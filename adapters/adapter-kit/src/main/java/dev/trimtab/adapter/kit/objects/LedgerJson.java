@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -51,6 +52,14 @@ final class LedgerJson {
                     .putArray("sent")
                     .addAll(borrowed.sent());
         }
+        Adoption adoption = entry.adoption();
+        object.put("provenance", adoption == null ? "created" : "adopted");
+        if (adoption != null && adoption.original() != null) {
+            object.set("original", adoption.original());
+        }
+        if (entry.isUndone()) {
+            object.put("undone", true);
+        }
         if (entry.identifier() != null) {
             object.set("identifier", entry.identifier());
         }
@@ -77,7 +86,7 @@ final class LedgerJson {
                 object.path("name").asText());
     }
 
-    static LedgerEntry entry(JsonNode object) {
+    static LedgerEntry entry(ObjectKey key, JsonNode object) {
         ObjectNode found = body(object.at("/borrowed/found"));
         List<ObjectNode> sent = new ArrayList<>();
         object.at("/borrowed/sent").forEach(one -> sent.add((ObjectNode) one));
@@ -92,7 +101,22 @@ final class LedgerJson {
                         ? new Requests(
                                 false, Instant.parse(object.path("late-until").asText()))
                         : Requests.ANSWERED,
-                object.get("identifier"));
+                object.get("identifier"),
+                isCreated(key, object)
+                        ? null
+                        : new Adoption(
+                                found == null || object.has("provenance") ? body(object.path("original")) : found,
+                                object.path("undone").asBoolean()));
+    }
+
+    /**
+     * An older entry does not say. The adapter never takes over what it cannot read, and an object that no change has settled would be
+     * borrowed if it had been there. Of the others nobody can tell.
+     */
+    private static boolean isCreated(ObjectKey key, JsonNode object) {
+        return object.has("provenance")
+                ? object.path("provenance").asText().equals("created")
+                : !key.kind().isReadable() || !(object.hasNonNull("settled") || object.has("borrowed"));
     }
 
     private static @Nullable ObjectNode body(JsonNode member) {

@@ -160,6 +160,25 @@ final class Ledgers {
         }
     }
 
+    /** See {@link Ledger#move}. Nothing moves if another target has one of the new keys: its claim is refused anyway. */
+    synchronized void move(TargetId target, Moves moves) {
+        boolean isTaken = moves.to().values().stream().anyMatch(key -> {
+            TargetId owner = owners.get(key);
+            return owner != null && !owner.equals(target) && of(owner).knows(key);
+        });
+        if (!isTaken) {
+            moves.to().values().forEach(key -> owners.put(key, target));
+            of(target).move(moves).forEach(key -> owners.put(key, target));
+        }
+    }
+
+    /** See {@link Ledger#key}, in the ledgers of all targets. */
+    Optional<ObjectKey> key(ObjectKind kind, URI endpoint, JsonNode identifier) {
+        return ledgers.values().stream()
+                .flatMap(ledger -> ledger.key(kind, endpoint, identifier).stream())
+                .findFirst();
+    }
+
     /** The ledger of the target that claimed an object last. */
     Optional<Ledger> owning(ObjectKey key) {
         return Optional.ofNullable(owners.get(key)).map(this::of);

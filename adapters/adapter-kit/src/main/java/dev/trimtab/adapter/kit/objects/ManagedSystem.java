@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -42,6 +44,8 @@ final class ManagedSystem implements AutoCloseable {
     private final Ledgers ledgers;
     private final SystemsHealth health;
     private final Endpoints endpoints;
+    private final Fence fence;
+    private final LeftBehind leftBehind;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Map<TargetId, Unfinished> unfinished = new ConcurrentHashMap<>();
     private final Map<TargetId, Assignment> assignments = new ConcurrentHashMap<>();
@@ -60,15 +64,18 @@ final class ManagedSystem implements AutoCloseable {
             SystemClient client,
             Ledgers ledgers,
             SystemsHealth health,
-            AllowedHosts hosts) {
+            AllowedHosts hosts,
+ Fence fence) {
         this.address = address;
         this.isForgotten = isForgotten;
         this.settleTime = settings.settleTime();
         this.client = client;
         this.ledgers = ledgers;
         this.health = health;
+        this.fence = fence;
+        this.leftBehind = new LeftBehind(address, client, health, clock);
         this.endpoints = new Endpoints(
-                address, ledgers, new Driver(address, client, ledgers, settings.repeatAfter(), clock), hosts);
+                address, ledgers, new Driver(address, client, ledgers, fence, settings.repeatAfter(), clock), hosts);
     }
 
     /** Makes the system and what is behind it hold exactly these objects of a target. */
@@ -101,8 +108,24 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
+    /** See {@link Ledger#noteWanted}. Does not wait for the lock. */
+    void noteWanted(TargetId target, List<WantedObject> wanted, boolean isUndo) {
+        ledgers.of(target).noteWanted(address, SystemContent.having(wanted, client::movesInPlace), isUndo);
+    }
+
+    /** Gives the objects that move their new keys. Answers the same goal, with all in its scope that has made way. */
+    private Goal move(TargetId target, Goal goal) {
+        Moves moves = ledgers.of(target).moves(address, goal, client::movesInPlace);
+        if (!moves.to().isEmpty()) {
+            ledgers.move(target, moves);
+        }
+        return moves.displaced().isEmpty() ? goal : Goal.whole(goal.all(), goal.transaction());
+    }
+
     /** Answers whether the system itself had to be told anything. */
-    private boolean reach(TargetId target, Goal goal) throws BackendException {
+    private boolean reach(TargetId target, Goal wanted) throws BackendException {
+        Goal goal = move(target, wanted);
+        boolean isReleasing = ledgers.of(target).hasUndone(address);
         boolean isTold = true;
         if (goal.all().isEmpty()) {
             clear(target, goal);
@@ -110,12 +133,18 @@ final class ManagedSystem implements AutoCloseable {
             isTold = endpoints.drive(target, goal);
         }
         ledgers.of(target).settle(address, goal);
+        if (isReleasing) {
+            leftBehind.expire(target);
+        } else {
+            leftBehind.changed(target);
+        }
         return isTold;
     }
 
     /** Why the system is not in sync although it holds these objects; null if it is. */
     private @Nullable BackendException readiness(List<WantedObject> wanted) {
         try {
+            fence.check(); // a client may send again what a system has forgotten
             return wanted.isEmpty()
                     ? null
                     : client.notReady(address, wanted)
@@ -141,8 +170,9 @@ final class ManagedSystem implements AutoCloseable {
     boolean assign(
             TargetId target,
             List<WantedObject> wanted,
-            Optional<TransactionInfo> transaction,
+            ChangeInfo change,
             @Nullable BackendRefusedException refusal) {
+        noteWanted(target, wanted, change.isUndo());
         synchronized (assignments) {
             Assignment before = assignments.get(target);
             boolean isSame = before == null
@@ -151,7 +181,12 @@ final class ManagedSystem implements AutoCloseable {
             if (isSame && refusal == null && !recoveries.containsKey(target)) {
                 return false;
             }
-            var assignment = new Assignment(wanted, transaction, refusal == null);
+            var assignment = new Assignment(wanted, change.transaction(), refusal == null);
+            if (change.isUndo()) {
+                assignment.markAsUndo();
+            } else if (before != null) {
+                assignment.inheritUndo(before);
+            }
             if (before != null && client.wantsEachTransaction(address)) {
                 assignment.follow(before);
             }
@@ -227,6 +262,10 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     private boolean reach(TargetId target, Assignment assignment) throws BackendException {
+        assignment.undoneTo().ifPresent(wanted -> { // the ledger may have got objects since it was assigned
+            noteWanted(target, wanted, true);
+            noteWanted(target, assignment.wanted(), false);
+        });
         boolean isTold = reach(target, ledgers.of(target).goal(address, assignment.wanted(), assignment.transaction()));
         assignment.done();
         return isTold;
@@ -280,6 +319,10 @@ final class ManagedSystem implements AutoCloseable {
         try {
             endpoints.require(target, recovery.endpoints());
             recovery.find(target, client, ledgers);
+            if (recovery.followsUndo()) {
+                noteWanted(target, List.of(), true);
+            }
+            leftBehind.expire(target);
             if (!assignments.containsKey(target)) {
                 health.checked(target, address, null);
             }
@@ -308,6 +351,7 @@ final class ManagedSystem implements AutoCloseable {
             unfinished.remove(target);
             assignments.remove(target);
             recoveries.remove(target);
+            leftBehind.expire(target);
             ledger.forget(address);
         } finally {
             saveAndUnlock(ledger);
@@ -424,6 +468,13 @@ final class ManagedSystem implements AutoCloseable {
         return failure == null && ledgers.of(target).gone(address).isEmpty();
     }
 
+    /** Lists what is left behind of the targets that may use the system, if it is time. Does not hold the lock. */
+    void listLeftBehind(Set<TargetId> targets) {
+        targets.stream()
+                .filter(target -> isAllowed(target) && !recoveries.containsKey(target))
+                .forEach(leftBehind::refresh);
+    }
+
     /** The targets that have something here, are to have, or may still get something late. */
     Set<TargetId> targets() {
         Set<TargetId> targets = new TreeSet<>(assignments.keySet());
@@ -469,7 +520,8 @@ final class ManagedSystem implements AutoCloseable {
         return settled(target);
     }
 
+    /** Objects that a change has moved get their keys back. */
     private Goal settled(TargetId target) {
-        return Goal.whole(ledgers.of(target).settled(address), Optional.empty());
+        return move(target, Goal.whole(ledgers.of(target).settled(address), Optional.empty()));
     }
 }

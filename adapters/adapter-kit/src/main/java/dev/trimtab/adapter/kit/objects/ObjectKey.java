@@ -12,6 +12,7 @@ import java.util.Comparator;
  */
 public record ObjectKey(ObjectKind kind, URI endpoint, String name) implements Comparable<ObjectKey> {
     static final String REFERENCE = "trimtab:reference";
+    private static final String DISPLACED = " (displaced)";
 
     private static final Comparator<ObjectKey> CREATION = Comparator.comparingInt(
                     (ObjectKey key) -> key.kind().order())
@@ -28,6 +29,18 @@ public record ObjectKey(ObjectKind kind, URI endpoint, String name) implements C
                 .put("endpoint", endpoint.toString())
                 .put("name", name);
         return reference;
+    }
+
+    /**
+     * Whether it stands for an object whose key another has taken by a {@linkplain SystemClient#movesInPlace move}. Only its identifier
+     * finds such an object, not its name.
+     */
+    public boolean isDisplaced() {
+        return name.endsWith(DISPLACED);
+    }
+
+    ObjectKey displaced() {
+        return new ObjectKey(kind, endpoint, name + DISPLACED);
     }
 
     @Override

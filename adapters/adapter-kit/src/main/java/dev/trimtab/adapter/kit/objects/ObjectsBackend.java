@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -42,8 +45,8 @@ import org.slf4j.LoggerFactory;
  * Makes systems hold exactly the objects that the accepted configurations ask for, and keeps them so.
  *
  * <p>The systems of one configuration may be several, and each has its own outcome: what one refuses or is too far away to hear is no
- * matter of the others, which keep what they accepted. A change is accepted when all of them accepted it. Objects that the adapter did
- * not make are left alone.
+ * matter of the others, which keep what they accepted. A change is accepted when all of them accepted it. Objects that are not in the ledger
+ * are left alone, and an undo releases adopted ones instead of deleting them.
  */
 public final class ObjectsBackend implements Backend {
     private static final Logger log = LoggerFactory.getLogger(ObjectsBackend.class);
@@ -59,6 +62,8 @@ public final class ObjectsBackend implements Backend {
     private final Map<URI, Watched> systems = new ConcurrentHashMap<>();
     private final Function<TargetId, Set<String>> adapters;
     private final Map<TargetId, TargetTranslator> translators = new ConcurrentHashMap<>();
+    private final Map<TargetId, TargetTranslator> effectTranslators = new ConcurrentHashMap<>();
+    private final Fence fence;
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
     private final Map<TargetId, Map<URI, Recovery>> recoveries = new ConcurrentHashMap<>();
     /** What the systems that did not accept a target's last change were to hold, if that change was refused. */
@@ -99,7 +104,8 @@ public final class ObjectsBackend implements Backend {
                 Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
                 forgotten,
                 AllowedHosts.ALL,
-                _ -> Set.of());
+                _ -> Set.of(),
+Fence.NONE);
     }
 
     /**
@@ -128,7 +134,8 @@ public final class ObjectsBackend implements Backend {
                 Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
                 forgotten,
                 AllowedHosts.of(context),
-                context::adapters);
+                context::adapters,
+context.fence());
     }
 
     private ObjectsBackend(
@@ -138,8 +145,10 @@ public final class ObjectsBackend implements Backend {
             Ledgers ledgers,
             Set<URI> forgotten,
             AllowedHosts hosts,
-            Function<TargetId, Set<String>> adapters)
+            Function<TargetId, Set<String>> adapters,
+            Fence fence)
             throws IOException {
+        this.fence = fence;
         this.adapters = adapters;
         this.health =
                 new SystemsHealth(Clock.systemUTC(), target -> onStateChange.accept(target), client.unverifiable());
@@ -153,30 +162,31 @@ public final class ObjectsBackend implements Backend {
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
         }
-        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake));
+        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake, fence));
     }
 
     @Override
     public void apply(TargetId target, Configuration configuration) throws BackendException {
-        apply(target, configuration, Optional.empty());
+        apply(target, configuration, ChangeInfo.NONE);
     }
 
     @Override
     public void apply(TargetId target, Configuration configuration, TransactionInfo transaction)
             throws BackendException {
-        apply(target, configuration, Optional.of(transaction));
+        apply(target, configuration, new ChangeInfo(Optional.of(transaction), false, false));
     }
 
-    private void apply(TargetId target, Configuration configuration, Optional<TransactionInfo> transaction)
+    @Override
+    public void apply(TargetId target, Configuration configuration, ChangeInfo info)
             throws BackendException {
         if (client.convergesInBackground()) {
-            assign(target, configuration, transaction);
+            assign(target, configuration, info);
             return;
         }
         Translator translator = translator(target);
         Map<URI, SystemContent> wanted = translator.translate(configuration.json());
         Map<URI, Attempt> before = failed.remove(target);
-        var change = new Change(target, wanted, ledgers.of(target), health, this::watched, transaction);
+        var change = new Change(target, wanted, ledgers.of(target), health, this::watched, info);
         try {
             change.apply(recoveries.getOrDefault(target, new TreeMap<>()));
         } catch (BackendRefusedException e) {
@@ -197,10 +207,10 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
-    private void assign(TargetId target, Configuration configuration, Optional<TransactionInfo> transaction) {
+    private void assign(TargetId target, Configuration configuration, ChangeInfo info) {
         Map<URI, SystemContent> wanted = translator(target).translate(configuration.json());
         Set<URI> before = assigned.put(target, wanted.keySet());
-        new Change(target, wanted, ledgers.of(target), health, this::watched, transaction)
+        new Change(target, wanted, ledgers.of(target), health, this::watched, info)
                 .assign(
                         recoveries.getOrDefault(target, new TreeMap<>()),
                         before == null ? ledgers.of(target).knownSystems() : before);
@@ -214,8 +224,21 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration) {
-        return new Previews(client, target, ledgers.of(target), hosts)
+        return preview(target, configuration, false);
+    }
+
+    @Override
+    public List<Preview> preview(TargetId target, Configuration configuration, boolean isUndo) {
+        return new Previews(client, target, ledgers.of(target), hosts, isUndo)
                 .of(translator(target).preview(configuration.json()));
+    }
+
+    @Override
+    public Optional<EffectAnalyzer> effectAnalyzer() {
+        return client.hasDestructiveEffects()
+                ? Optional.of(new ObjectEffects(
+                        client, ledgers, target -> translator(target, effectTranslators, Combination.Held.NOTHING)))
+                : Optional.empty();
     }
 
     @Override
@@ -231,8 +254,12 @@ public final class ObjectsBackend implements Backend {
     }
 
     private Translator translator(TargetId target) {
+        return translator(target, translators, ledgers.heldFor(target));
+    }
+
+    private Translator translator(TargetId target, Map<TargetId, TargetTranslator> made, Combination.Held held) {
         Set<String> present = adapters.apply(target);
-        return translators
+        return made
                 .compute(
                         target,
                         (_, known) -> known != null && known.adapters().equals(present)
@@ -240,7 +267,7 @@ public final class ObjectsBackend implements Backend {
                                 : new TargetTranslator(
                                         present,
                                         new Translator(
-                                                translation.forTarget(target, present), ledgers.heldFor(target))))
+                                                translation.forTarget(target, present), held)))
                 .translator();
     }
 
@@ -270,6 +297,7 @@ public final class ObjectsBackend implements Backend {
         });
         concerned.forEach(address -> watched(address).system().release(target));
         translators.remove(target);
+        effectTranslators.remove(target);
         configurations.remove(target);
         recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));
         ledgers.of(target).save();
@@ -316,7 +344,7 @@ public final class ObjectsBackend implements Backend {
                 .forEach(system -> log.atInfo().addKeyValue("system", system).log("system to forget holds nothing"));
         known.forEach(this::watched);
         if (client.convergesInBackground()) {
-            accepted.forEach((target, configuration) -> assign(target, configuration, Optional.empty()));
+            accepted.forEach((target, configuration) -> assign(target, configuration, ChangeInfo.NONE));
         }
         systems.values().forEach(system -> system.watch().start());
         isResumed = true;
@@ -387,7 +415,7 @@ public final class ObjectsBackend implements Backend {
     private synchronized Watched watch(URI address) {
         return systems.computeIfAbsent(address, _ -> {
             var system =
-                    new ManagedSystem(address, forgotten.contains(address), settings, client, ledgers, health, hosts);
+                    new ManagedSystem(address, forgotten.contains(address), settings, client, ledgers, health, hosts, fence);
             var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {
                 watched.watch().start();

@@ -76,6 +76,29 @@ final class Others {
         return overwritten;
     }
 
+    /** What the adopted ones among these objects were before, if they are to be released and are still as the adapter left them. */
+    Map<ObjectKey, WantedObject> originals(Ledger ledger, URI endpoint, List<ObjectKey> leaving)
+            throws BackendException {
+        Map<ObjectKey, WantedObject> originals = new HashMap<>();
+        for (WantedObject original : ledger.originals(system, leaving)) {
+            if (!isAsLeft(ledger, original.key(), original.body())) {
+                originals.put(original.key(), original);
+            }
+        }
+        if (!originals.isEmpty()) {
+            Map<ObjectKey, JsonNode> held = client.read(endpoint, List.copyOf(originals.keySet()));
+            originals.keySet().removeIf(key -> !held.containsKey(key) || !isAsLeft(ledger, key, held.get(key)));
+        }
+        return originals;
+    }
+
+    private boolean isAsLeft(Ledger ledger, ObjectKey key, JsonNode held) {
+        return ledger.accepted(key)
+                .or(() -> ledger.settledBody(key))
+                .filter(sent -> client.isHeld(sent, held))
+                .isPresent();
+    }
+
     /** Looks at an endpoint for what the adapter deleted and a late request made again; it is the target's own, and nobody wants it. */
     void findLate(Ledger ledger, URI endpoint) throws BackendException {
         List<ObjectKey> late = ledger.gone(system).stream()

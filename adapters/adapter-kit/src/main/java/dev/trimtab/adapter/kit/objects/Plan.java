@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  *
  * @param puts what to send, each after what it refers to
  * @param returned those of them that others get back, as it was
- * @param deletes what to delete afterwards, each before what it refers to
+ * @param deletes what to delete or release afterwards, each before what it refers to
  */
 record Plan(List<WantedObject> puts, Set<ObjectKey> returned, List<ObjectKey> deletes) {
 

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Preview;
@@ -18,8 +20,10 @@ final class Previews {
     private final TargetId target;
     private final Ledger ledger;
     private final AllowedHosts hosts;
+    private final boolean isUndo;
 
-    Previews(SystemClient client, TargetId target, Ledger ledger, AllowedHosts hosts) {
+    Previews(SystemClient client, TargetId target, Ledger ledger, AllowedHosts hosts, boolean isUndo) {
+        this.isUndo = isUndo;
         this.target = target;
         this.hosts = hosts;
         this.client = client;
@@ -50,6 +54,10 @@ final class Previews {
         Goal goal = ledger.goal(system, wanted, Optional.empty());
         Plan plan =
                 Plan.of(goal.objects(), List.of(), ledger.present(system, goal).reversed(), ledger);
+        Moves moves = ledger.moves(system, goal, client::movesInPlace);
+        Map<Boolean, List<ObjectKey>> leaving = Stream.concat(plan.deletes().stream(), moves.displaced().stream())
+                .filter(key -> !moves.to().containsKey(key))
+                .collect(Collectors.partitioningBy(this::isReleased));
         Set<URI> endpoints = new TreeSet<>();
         plan.puts().forEach(object -> endpoints.add(object.key().endpoint()));
         plan.deletes().forEach(key -> endpoints.add(key.endpoint()));
@@ -59,17 +67,27 @@ final class Previews {
             List<WantedObject> puts = plan.puts().stream()
                     .filter(object -> object.key().endpoint().equals(endpoint))
                     .toList();
-            List<ObjectKey> deletes = plan.deletes().stream()
+            List<ObjectKey> deletes = leaving.getOrDefault(false, List.of()).stream()
                     .filter(key -> key.endpoint().equals(endpoint))
                     .toList();
-            text.append(client.preview(endpoint, puts, deletes).orElseGet(() -> names(puts, deletes)));
+            text.append(client.preview(endpoint, puts, deletes).orElseGet(() -> names(puts, deletes, moves)));
         }
+        leaving.getOrDefault(true, List.of())
+                .forEach(key -> text.append("release ").append(key).append('\n'));
         return text.toString();
     }
 
+    private boolean isReleased(ObjectKey key) {
+        return ledger.ownership(key)
+                .filter(own -> !own.provenance().isDeletedOnRemoval(isUndo || ledger.isUndone(key)))
+                .isPresent();
+    }
+
     /** No bodies: they may have secrets. */
-    private String names(List<WantedObject> puts, List<ObjectKey> deletes) {
+    private String names(List<WantedObject> puts, List<ObjectKey> deletes, Moves moves) {
         Set<ObjectKey> missing = ledger.missing(puts);
+        missing.addAll(moves.to().keySet());
+        moves.to().values().forEach(missing::remove);
         var text = new StringBuilder();
         puts.forEach(object -> text.append(missing.contains(object.key()) ? "create " : "update ")
                 .append(object.key())

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Configuration;
@@ -27,7 +28,18 @@ final class Recovery {
 
     private final Map<ObjectKey, LedgerEntry> restored = new TreeMap<>();
 
+    private volatile boolean followsUndo;
+
     private Recovery() {}
+
+    /** An undo came before the system could be asked. It concerns what is found later, too. */
+    void noteUndo() {
+        followsUndo = true;
+    }
+
+    boolean followsUndo() {
+        return followsUndo;
+    }
 
     /** What to verify at each system of the entries that came from a backup. */
     static Map<URI, Recovery> of(Map<ObjectKey, LedgerEntry> restored) {
@@ -63,7 +75,11 @@ final class Recovery {
         boolean isAsWritten = present != null
                 && Stream.of(entry.accepted(), entry.settled())
                         .anyMatch(body -> body != null && client.isHeld(body, present));
-        return isAsWritten ? entry : null;
+        if (isAsWritten) {
+            return entry;
+        }
+        boolean hasMoved = present != null && entry.identifier() != null && client.movesInPlace(key.kind());
+        return hasMoved ? entry.doubted().with(Adoption.UNKNOWN) : null; // its name would not find it again
     }
 
     /**

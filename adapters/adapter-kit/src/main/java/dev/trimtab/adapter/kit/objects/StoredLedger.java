@@ -54,7 +54,8 @@ final class StoredLedger implements LedgerStore {
         for (String text : storage.read(prefix).values()) {
             JsonNode object = JSON.readTree(text);
             if ((object.path(GENERATION).asLong() == generation) == ofThisGeneration) {
-                entries.put(json.key(object), LedgerJson.entry(object));
+                ObjectKey key = json.key(object);
+entries.put(key, LedgerJson.entry(key, object));
             }
         }
         return entries;

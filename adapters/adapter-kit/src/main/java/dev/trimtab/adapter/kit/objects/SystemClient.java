@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.model.TargetId;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -23,7 +25,7 @@ public interface SystemClient extends AutoCloseable {
     List<ObjectKind> kinds();
 
     /**
-     * Creates or replaces an object; returns when the system has accepted it.
+     * Creates or changes an object; returns when the system has accepted it. What the model does not describe of it should stay.
      *
      * @param isKnown whether the system is believed to hold it already; only a hint what to try first
      */
@@ -39,6 +41,50 @@ public interface SystemClient extends AutoCloseable {
 
     /** Deletes an object; one that is not there is as good as deleted. See {@link #canDelete}. */
     void delete(ObjectKey key) throws BackendException;
+
+    /**
+     * Lets go of an adopted object that an undo took out of the configuration. It stays at its system. A client that marks its objects
+     * takes the mark off.
+     *
+     * @param original the object as it was before its adoption, to be put back. Empty if that is not known, if it is still so, or if
+     *     somebody else has changed it since the adapter did
+     */
+    default void release(ObjectKey key, Optional<WantedObject> original) throws BackendException {
+        if (original.isPresent()) {
+            put(original.get(), true);
+        }
+    }
+
+    /**
+     * Whether the names of a kind are made of leaves that can change, as an address's is. When a node then gives another key, the object
+     * is put under that key with its old identifier, and nothing is deleted. Each node gives at most one object of such a kind, and no
+     * body refers to one. Always the same answer.
+     */
+    default boolean movesInPlace(ObjectKind kind) {
+        return false;
+    }
+
+    /** Whether {@link #effects} can name any. It is not called otherwise, and commits cost nothing more. Always the same answer. */
+    default boolean hasDestructiveEffects() {
+        return false;
+    }
+
+    /**
+     * What an undo could not repair of one change. Calls no system and does not wait; the answer is the same before and after the change.
+     *
+     * @param changes at least one, of all systems that get the change
+     */
+    default List<DestructiveEffect> effects(List<ObjectChange> changes) {
+        return List.of();
+    }
+
+    /**
+     * The names, for people, of the objects at a system that carry a target's mark and are not in the ledger. Asked after a start, after
+     * an undo and every ten minutes; may be called during a change.
+     */
+    default Collection<String> leftBehind(TargetId target, URI system) throws BackendException {
+        return List.of();
+    }
 
     /** Whether {@link #delete} is called for a kind. Other objects are only forgotten. */
     default boolean canDelete(ObjectKind kind) {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.function.BiPredicate;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
@@ -35,6 +36,14 @@ record SystemContent(List<WantedObject> objects, Predicate<Path> served, List<Vi
             high = order < 0 ? high : middle - 1;
         }
         return -low - 1;
+    }
+
+    /** Says whether the object with a key and an origin is among these. The origin counts only for a kind that moves in place. */
+    static BiPredicate<ObjectKey, Path> having(List<WantedObject> objects, Predicate<ObjectKind> isMovable) {
+        return (key, origin) -> {
+            int at = search(objects, key);
+            return at >= 0 && (!isMovable.test(key.kind()) || objects.get(at).origin().equals(origin));
+        };
     }
 
     boolean has(ObjectKey key) {

@@ -12,6 +12,7 @@ final class SystemEntries {
     private final NavigableSet<ObjectKey> present = new TreeSet<>();
     private final NavigableSet<ObjectKey> gone = new TreeSet<>();
     private final Set<ObjectKey> unsteady = new HashSet<>();
+    private final Set<ObjectKey> undone = new HashSet<>();
     private @Nullable List<WantedObject> baseline;
 
     void add(ObjectKey key, LedgerEntry entry) {
@@ -19,12 +20,16 @@ final class SystemEntries {
         if (!entry.isSteady()) {
             unsteady.add(key);
         }
+        if (entry.isUndone()) {
+            undone.add(key);
+        }
     }
 
     void remove(ObjectKey key) {
         present.remove(key);
         gone.remove(key);
         unsteady.remove(key);
+        undone.remove(key);
     }
 
     NavigableSet<ObjectKey> present() {
@@ -38,6 +43,11 @@ final class SystemEntries {
     /** See {@link LedgerEntry#isSteady}. */
     Set<ObjectKey> unsteady() {
         return unsteady;
+    }
+
+    /** See {@link LedgerEntry#isUndone}. */
+    Set<ObjectKey> undone() {
+        return undone;
     }
 
     /** The objects of the last change that the system accepted, in the order of creation; null if the entries may differ from them. */

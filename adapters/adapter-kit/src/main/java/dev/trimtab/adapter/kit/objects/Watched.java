@@ -84,6 +84,7 @@ final class Watched {
                         .getInstance(); // if the system does not answer: an old report would be taken for the present
         try {
             now = client.report(system.address());
+            system.listLeftBehind(targets);
             resyncAt = isInSync ? Instant.now().plus(RESYNC) : Instant.MIN;
         } catch (BackendException e) {
             log.atDebug().addKeyValue("reason", e.reason()).log("system does not report");

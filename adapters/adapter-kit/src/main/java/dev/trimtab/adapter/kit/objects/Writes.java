@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -15,19 +16,25 @@ import org.jspecify.annotations.Nullable;
 final class Writes implements AutoCloseable {
     private final SystemClient client;
     private final Ledger ledger;
+    private final Fence fence;
     private final @Nullable Batch batch;
     private final List<ObjectKey> puts = new ArrayList<>();
     private final List<ObjectKey> deletes = new ArrayList<>();
     private final List<Runnable> notes = new ArrayList<>();
 
-    Writes(SystemClient client, Ledger ledger, URI endpoint, Optional<TransactionInfo> transaction)
+    Writes(SystemClient client, Ledger ledger, Fence fence, URI endpoint, Optional<TransactionInfo> transaction)
             throws BackendException {
         this.client = client;
         this.ledger = ledger;
+        this.fence = fence;
         this.batch = client.begin(endpoint, transaction).orElse(null);
     }
 
-    /** @param accepted the object's body before this change; null if that is not known */
+    /**
+     * The caller has just asked the fence.
+     *
+     * @param accepted the object's body before this change; null if that is not known
+     */
     void put(WantedObject object, boolean isKnown, @Nullable JsonNode accepted) throws BackendException {
         try {
             if (batch == null) {
@@ -56,7 +63,18 @@ final class Writes implements AutoCloseable {
         }
     }
 
+    void release(ObjectKey key, Optional<WantedObject> original) throws BackendException {
+        fence.check();
+        if (batch == null) {
+            client.release(key, original);
+        } else {
+            deletes.add(key);
+            batch.release(key, original);
+        }
+    }
+
     void delete(ObjectKey key) throws BackendException {
+        fence.check();
         if (batch == null) {
             client.delete(key);
         } else {
@@ -78,6 +96,7 @@ final class Writes implements AutoCloseable {
         if (batch == null) {
             return;
         }
+        fence.check();
         try {
             batch.commit();
         } catch (BackendUnavailableException | RuntimeException e) {
