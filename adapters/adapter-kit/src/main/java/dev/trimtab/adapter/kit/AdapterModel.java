@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.model.TargetId;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
@@ -25,5 +27,17 @@ public final class AdapterModel {
                         .toList()
                         .forEach(sources::add);
         return LoadedModel.load(model.withSources(sources), LoadChecks.ACCEPTED);
+    }
+
+    /**
+     * A configuration as a backend gets it, for tests.
+     *
+     * @param json RFC 7951 JSON; the defaults are filled in
+     * @throws dev.trimtab.engine.failure.FailureException if it is not valid
+     */
+    public static Configuration configuration(LoadedModel model, String json) {
+        ServedModel served = ServedModel.of(model);
+        return new ConfigurationWriter(served)
+                .write(new TargetTree(new TargetId("test"), served).candidate(json).root());
     }
 }
