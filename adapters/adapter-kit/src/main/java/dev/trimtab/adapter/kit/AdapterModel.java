@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit;
 
-import dev.trimtab.model.TargetId;
-import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import java.util.ArrayList;
@@ -38,6 +38,8 @@ public final class AdapterModel {
     public static Configuration configuration(LoadedModel model, String json) {
         ServedModel served = ServedModel.of(model);
         return new ConfigurationWriter(served)
-                .write(new TargetTree(new TargetId("test"), served).candidate(json).root());
+                .write(new TargetTree(new TargetId("test"), served)
+                        .candidate(json)
+                        .root());
     }
 }

@@ -120,8 +120,7 @@ final class AdapterTarget {
                 remember(request, reminder.get());
             }
             TargetTree.Candidate candidate = tree.candidate(request);
-            ChangeMarks marks =
-                    SetExtension.changeMarks(request.getExtensionList()).orElse(ChangeMarks.getDefaultInstance());
+            ChangeMarks marks = marks(request);
             backend.apply(
                     id,
                     writer.write(candidate.root()),
@@ -135,6 +134,10 @@ final class AdapterTarget {
         } finally {
             lock.unlock();
         }
+    }
+
+    private static ChangeMarks marks(SetRequest request) {
+        return SetExtension.changeMarks(request.getExtensionList()).orElse(ChangeMarks.getDefaultInstance());
     }
 
     private static Optional<TransactionInfo> transaction(SetRequest request) {
@@ -160,7 +163,10 @@ final class AdapterTarget {
             if (isReleased || !hasConfiguration) {
                 throw new BackendUnavailableException("the adapter has not accepted a configuration of " + id + " yet");
             }
-            return backend.preview(id, writer.write(tree.candidate(request).root()));
+            return backend.preview(
+                    id,
+                    writer.write(tree.candidate(request).root()),
+                    marks(request).getUndo());
         } finally {
             lock.unlock();
         }

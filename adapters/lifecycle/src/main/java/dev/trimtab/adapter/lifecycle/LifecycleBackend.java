@@ -67,7 +67,7 @@ final class LifecycleBackend implements Backend {
     @Override
     public Optional<Inspector> inspector() {
         return Optional.of(new Inspector() {
-            /** Drift is the health of a release, and the adapter's option {@code drift} decides on it. */
+            // Drift is the health of a release, and the adapter's option 'drift' decides on it.
             @Override
             public List<Difference> drift(TargetId target, Configuration accepted) {
                 return List.of();
@@ -80,7 +80,7 @@ final class LifecycleBackend implements Backend {
 
             @Override
             public void prepareImport(TargetId target, Configuration imported) throws BackendException {
-                target(target).prepareImport(!imported.json().has(Planner.MODULE + "cluster"));
+                target(target).prepareImport(imported.json());
             }
         });
     }
@@ -122,7 +122,12 @@ final class LifecycleBackend implements Backend {
 
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration) {
-        return target(target).preview(configuration.json(), false);
+        return preview(target, configuration, false);
+    }
+
+    @Override
+    public List<Preview> preview(TargetId target, Configuration configuration, boolean isUndo) {
+        return target(target).preview(configuration.json(), isUndo);
     }
 
     @Override

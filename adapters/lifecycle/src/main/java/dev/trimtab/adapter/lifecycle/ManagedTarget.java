@@ -49,9 +49,6 @@ final class ManagedTarget implements ClusterWorker.Host {
     private JsonNode accepted = MissingNode.getInstance();
     private List<Remark> groupRemarks = List.of();
 
-    /** What the last discovery has found; the server prepares an import right after it. */
-    private volatile Map<String, Map<String, String>> discovered = Map.of();
-
     /** A cluster's entry, and the plan that was made from it. */
     private record Planned(JsonNode entry, ClusterPlan plan) {}
 
@@ -114,17 +111,35 @@ final class ManagedTarget implements ClusterWorker.Host {
 
     Inspector.Discovery discover(JsonNode present) throws BackendUnavailableException {
         shared.ledger().load();
-        var found = new ReleaseImport(shared, present);
-        Inspector.Discovery discovery = found.discover();
-        discovered = found.imports();
-        return discovery;
+        return new ReleaseImport(shared, present).discover();
     }
 
-    /** @param isWithdrawn whether the commit of the import has failed */
-    void prepareImport(boolean isWithdrawn) throws BackendUnavailableException {
-        Map<String, Map<String, String>> imports = isWithdrawn ? Map.of() : discovered;
+    /** Allows to take over the Helm releases that this configuration names, as far as they run as it says. */
+    synchronized void prepareImport(JsonNode imported) throws BackendUnavailableException {
+        shared.ledger().load();
+        var importer = new Planner(imported);
+        Map<String, Map<String, String>> imports = new HashMap<>();
+        importer.entries("cluster").forEach((name, entry) -> {
+            ClusterPlan plan = importer.plan(entry);
+            ReleaseLedger.At ledger = shared.ledger().at(name, plan.destination());
+            for (ReleaseSpec release : plan.releases()) {
+                if (plan.destination().method().equals("helm") && !ledger.owns(release.id())) {
+                    imports.computeIfAbsent(name, _ -> new HashMap<>())
+                            .put(release.id(), presentDigest(name, release.id()));
+                }
+            }
+        });
         shared.ledger().allowImports(imports);
         imports.keySet().forEach(this::wake); // an import that changes nothing leads to no Set
+    }
+
+    private String presentDigest(String cluster, String id) {
+        return Stream.ofNullable(planned.get(cluster))
+                .flatMap(present -> present.plan().releases().stream())
+                .filter(release -> release.is(id))
+                .map(ReleaseSpec::digest)
+                .findAny()
+                .orElse("");
     }
 
     /**

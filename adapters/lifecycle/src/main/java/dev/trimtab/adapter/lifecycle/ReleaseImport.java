@@ -32,7 +32,6 @@ final class ReleaseImport {
     private final JsonNode configuration;
     private final Planner planner;
     private final List<Violation> leftOut = new ArrayList<>();
-    private final Map<String, Map<String, String>> imports = new HashMap<>();
 
     /** @param present the target's configuration; it is not changed */
     ReleaseImport(Shared shared, JsonNode present) {
@@ -55,11 +54,6 @@ final class ReleaseImport {
             }
         }
         return new Inspector.Discovery(configuration, leftOut, Set.of());
-    }
-
-    /** What {@link #discover} has taken, for {@link ReleaseLedger#allowImports}. */
-    Map<String, Map<String, String>> imports() {
-        return imports;
     }
 
     private Map<String, HelmRevision> running(String cluster, ClusterPlan plan) throws BackendException {
@@ -86,10 +80,7 @@ final class ReleaseImport {
 
     private void take(ObjectNode cluster, ClusterPlan.Deployment deployment, Map<String, HelmRevision> running) {
         String name = cluster.path("name").asText();
-        List<ReleaseSpec> found = deployment.releases().stream()
-                .filter(release -> running.containsKey(release.id()))
-                .toList();
-        if (found.isEmpty()) {
+        if (deployment.releases().stream().noneMatch(release -> running.containsKey(release.id()))) {
             return;
         }
         Map<String, String> chartVersions = new HashMap<>();
@@ -113,12 +104,8 @@ final class ReleaseImport {
         pin(cluster, deployment, version.get());
         for (ReleaseSpec release : planner.plan(cluster.deepCopy()).releases()) {
             HelmRevision runs = running.get(release.id());
-            Optional<ReleaseSpec> before =
-                    found.stream().filter(one -> one.id().equals(release.id())).findAny();
-            if (runs != null && before.isPresent()) {
+            if (runs != null && deployment.releases().stream().anyMatch(own -> own.is(release.id()))) {
                 takeValues(cluster, deployment, release, runs.values());
-                imports.computeIfAbsent(name, _ -> new HashMap<>())
-                        .put(release.id(), before.get().digest());
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Provenance;
@@ -124,8 +125,9 @@ final class ReleaseLedger {
     synchronized void allowImports(Map<String, Map<String, String>> imports) throws BackendUnavailableException {
         load();
         Map<String, @Nullable ClusterLedger> next = new HashMap<>();
-        clusters.forEach(
-                (cluster, ledger) -> next.put(cluster, ledger.importing(imports.getOrDefault(cluster, Map.of()))));
+        for (String cluster : Sets.union(clusters.keySet(), imports.keySet())) {
+            next.put(cluster, of(cluster).importing(imports.getOrDefault(cluster, Map.of())));
+        }
         write(next);
     }
 
@@ -218,8 +220,17 @@ final class ReleaseLedger {
                 Map<String, String> imports = new HashMap<>(ledger.imports());
                 for (String id : ids) {
                     Provenance provenance = exists.test(id) ? Provenance.ADOPTED : Provenance.CREATED;
-                    var entry = new Entry(place, id, "", provenance, Fate.UNINSTALL, false, 0, imports.remove(id));
                     Optional<ClusterPlan.Deployment> wanted = wanted(id);
+                    String beforeImport = imports.remove(id);
+                    var entry = new Entry(
+                            place,
+                            id,
+                            "",
+                            provenance,
+                            Fate.UNINSTALL,
+                            false,
+                            0,
+                            provenance == Provenance.ADOPTED ? beforeImport : null);
                     if (ledger.find(place, id).isEmpty() && (wanted.isPresent() || provenance == Provenance.CREATED)) {
                         releases.add(wanted.map(entry::wantedBy).orElse(entry));
                     }

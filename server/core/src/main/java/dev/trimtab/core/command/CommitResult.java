@@ -14,13 +14,15 @@ import java.util.Map;
  * @param targets the targets it changed; empty when nothing changed
  * @param allocated the values of its allocations, in their order, as far as the principal may read them
  * @param effects what it does that an undo cannot repair; empty in the answer to a repeated request
+ * @param isUndo whether it takes a transaction back; false in the answer to a repeated request
  */
 public record CommitResult(
         long index,
         Instant time,
         Map<TargetId, TargetChange> targets,
         List<Allocated> allocated,
-        List<DestructiveEffect> effects) {
+        List<DestructiveEffect> effects,
+        boolean isUndo) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
@@ -28,19 +30,23 @@ public record CommitResult(
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
-        this(index, time, targets, List.of(), List.of());
+        this(index, time, targets, List.of(), List.of(), false);
     }
 
     public CommitResult withAllocated(List<Allocated> values) {
-        return new CommitResult(index, time, targets, values, effects);
+        return new CommitResult(index, time, targets, values, effects, isUndo);
     }
 
     public CommitResult withTargets(Map<TargetId, TargetChange> others) {
-        return new CommitResult(index, time, others, allocated, effects);
+        return new CommitResult(index, time, others, allocated, effects, isUndo);
     }
 
     public CommitResult withEffects(List<DestructiveEffect> others) {
-        return new CommitResult(index, time, targets, allocated, others);
+        return new CommitResult(index, time, targets, allocated, others, isUndo);
+    }
+
+    public CommitResult asUndo(boolean undoes) {
+        return new CommitResult(index, time, targets, allocated, effects, undoes);
     }
 
     /** The revision a target came to; for a dry run, would have come to. */

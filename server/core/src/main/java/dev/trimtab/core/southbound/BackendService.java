@@ -98,13 +98,13 @@ public final class BackendService {
      * What a target's adapters would do for the change of a dry run. Nothing unless the principal may read the whole target: a preview
      * cannot be cut by paths.
      */
-    public List<BackendPreview> previews(Principal principal, TargetId target, TargetChange change) {
+    public List<BackendPreview> previews(Principal principal, TargetId target, TargetChange change, boolean isUndo) {
         boolean seesAll = backends.drives(target)
                 && reads.find(principal, Action.READ, target)
                         .filter(visible -> visible.visibility().equals(Visibility.ALL)
                                 || visible.visibility().equals(Visibility.MASKED))
                         .isPresent();
-        return seesAll && !change.edits().isEmpty() ? backends.previews(target, change) : List.of();
+        return seesAll && !change.edits().isEmpty() ? backends.previews(target, change, isUndo) : List.of();
     }
 
     /** Compares now; empty where that is not possible. */

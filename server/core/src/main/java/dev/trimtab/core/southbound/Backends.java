@@ -51,7 +51,7 @@ public interface Backends {
             throws InterruptedException;
 
     /** What the target's adapters would do for the change of a dry run. Only for somebody who may read all of the target. */
-    default List<BackendPreview> previews(TargetId target, TargetChange change) {
+    default List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {
         return List.of();
     }
 

@@ -22,7 +22,7 @@ record Previewer(String name, Backend backend, SentRevisions held) {
     }
 
     /** @param change of a dry run; its edits build on the revision before its own */
-    List<BackendPreview> of(TargetChange change, SchemaNode root) {
+    List<BackendPreview> of(TargetChange change, SchemaNode root, boolean isUndo) {
         if (root.hasSecrets()
                 && change.edits().stream()
                         .anyMatch(edit ->
@@ -45,7 +45,10 @@ record Previewer(String name, Backend backend, SentRevisions held) {
             }
         }
         try {
-            return backend.preview(new BackendChange(0, deletes, replacements, List.of())).stream()
+            return backend
+                    .preview(new BackendChange(0, deletes, replacements, List.of())
+                            .with(new BackendChange.Marks("", isUndo, false)))
+                    .stream()
                     .map(one -> new BackendPreview(
                             name, one.system(), one.isRefusal() ? Outcome.REFUSED : Outcome.CHANGE, one.text()))
                     .toList();

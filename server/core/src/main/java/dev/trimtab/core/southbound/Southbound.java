@@ -260,11 +260,11 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public List<BackendPreview> previews(TargetId target, TargetChange change) {
+    public List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {
         return targets.find(target).filter(view -> view.model().id().equals(change.model())).stream()
                 .flatMap(view -> backends(target).stream()
                         .flatMap(backend -> backend.previewer().stream())
-                        .flatMap(previewer -> previewer.of(change, view.model().root()).stream()))
+                        .flatMap(previewer -> previewer.of(change, view.model().root(), isUndo).stream()))
                 .toList();
     }
 

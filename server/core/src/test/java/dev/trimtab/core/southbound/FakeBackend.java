@@ -3,6 +3,7 @@ package dev.trimtab.core.southbound;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.BackendChange;
@@ -371,6 +372,15 @@ final class FakeBackend implements Backend {
     @Override
     public Features features() {
         return features;
+    }
+
+    /** Each deletion is destructive. */
+    @Override
+    public Optional<List<SystemEffect>> effects(
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo) {
+        return Optional.of(change.deletes().stream()
+                .map(path -> new SystemEffect("till", DestructiveEffect.Kind.DELETE, path, "deletes " + path))
+                .toList());
     }
 
     @Override

@@ -176,7 +176,7 @@ class SouthboundTest {
 
     private List<BackendPreview> previews(PolicyDecision rights, TargetChange change) {
         return new BackendService(southbound, new ReadService(server.targets(), (_, _, _) -> rights), server.service())
-                .previews(TestServer.ADMIN, SHOP, change);
+                .previews(TestServer.ADMIN, SHOP, change, false);
     }
 
     @Test

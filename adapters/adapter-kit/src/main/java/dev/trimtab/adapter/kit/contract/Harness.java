@@ -107,7 +107,9 @@ final class Harness implements AutoCloseable {
         try {
             try {
                 backend.apply(TARGET, configuration, ChangeInfo.NONE);
-                await("the fence has not stopped the change", () -> backend.state(TARGET).contains("does not lead"));
+                await(
+                        "the fence has not stopped the change",
+                        () -> backend.state(TARGET).contains("does not lead"));
             } catch (BackendUnavailableException _) {
                 // the fence's answer
             }

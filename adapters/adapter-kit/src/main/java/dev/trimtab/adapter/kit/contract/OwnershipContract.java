@@ -71,7 +71,8 @@ public final class OwnershipContract {
     private Backup backup = new Backup(Map.of(), new TreeMap<>(), new HashSet<>());
 
     /** @param interrupted the entries that have been out of the configuration since */
-    private record Backup(Map<String, String> storage, SortedMap<Integer, Integer> configured, Set<Integer> interrupted) {}
+    private record Backup(
+            Map<String, String> storage, SortedMap<Integer, Integer> configured, Set<Integer> interrupted) {}
 
     private OwnershipContract(Subject subject, Harness harness, long seed) {
         this.subject = subject;
@@ -159,7 +160,8 @@ public final class OwnershipContract {
     }
 
     private Optional<Integer> pick(IntPredicate which) {
-        int[] entries = IntStream.range(FIRST_CONFIGURED, Subject.ENTRIES).filter(which).toArray();
+        int[] entries =
+                IntStream.range(FIRST_CONFIGURED, Subject.ENTRIES).filter(which).toArray();
         return entries.length == 0 ? Optional.empty() : Optional.of(entries[random.nextInt(entries.length)]);
     }
 
@@ -249,7 +251,9 @@ public final class OwnershipContract {
                 harness.await("entry " + entry + " is not as configured", () -> subject.holds(entry, variant)));
         for (int entry : removed) {
             if (created.remove(entry) && subject.canDelete()) {
-                harness.await("entry " + entry + " is not deleted", () -> subject.objects(entry).isEmpty());
+                harness.await(
+                        "entry " + entry + " is not deleted",
+                        () -> subject.objects(entry).isEmpty());
             }
         }
         witness.check(new Witness.Step(next.keySet(), removed, isUndo, effects));

@@ -27,7 +27,8 @@ final class Witness {
      * @param removed the entries that somebody took out of the configuration with it
      * @param effects empty if the adapter names none
      */
-    record Step(Set<Integer> configured, Set<Integer> removed, boolean isUndo, Optional<List<DestructiveEffect>> effects) {}
+    record Step(
+            Set<Integer> configured, Set<Integer> removed, boolean isUndo, Optional<List<DestructiveEffect>> effects) {}
 
     /** All that the systems have now is other people's. */
     Witness(Subject subject) {
@@ -77,8 +78,8 @@ final class Witness {
                 if (after == null) {
                     checkDeletion(step, entry, object.getKey(), object.getValue());
                 } else if (!after.undescribed().equals(object.getValue().undescribed())) {
-                    throw new AssertionError(object.getKey() + " had " + object.getValue().undescribed() + ", and has "
-                            + after.undescribed());
+                    throw new AssertionError(object.getKey() + " had "
+                            + object.getValue().undescribed() + ", and has " + after.undescribed());
                 }
             }
             objects.put(entry, now);

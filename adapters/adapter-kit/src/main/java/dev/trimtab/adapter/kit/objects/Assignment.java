@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import org.jspecify.annotations.Nullable;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a system has yet to get of a target in the background. Thread-safe. */
 final class Assignment {

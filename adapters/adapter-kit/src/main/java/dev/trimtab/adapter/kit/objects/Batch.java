@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
+import java.util.Optional;
 
 /**
  * The writes of one change at one endpoint. No write counts as accepted before {@link #commit} returns. For one thread.

@@ -1,11 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.SystemsHealth;
-import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -15,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -96,17 +94,13 @@ final class Change {
             SystemContent part = wanted.get(system);
             Watched watched = systems.apply(system);
             if (watched.system()
-                    .assign(
-                            target,
-                            objects(wanted, ledger, system),
-                            info,
-                            part == null ? null : part.refusal())) {
+                    .assign(target, objects(wanted, ledger, system), info, part == null ? null : part.refusal())) {
                 watched.wake();
             }
         }
         if (info.isUndo()) {
- ledger.save();
-}
+            ledger.save();
+        }
     }
 
     /** An undo is on the disk when it returns: if it fails, the next change must not delete what it was to release. */
@@ -117,8 +111,8 @@ final class Change {
             }
         }
         if (isUndo) {
- ledger.save();
-}
+            ledger.save();
+        }
     }
 
     /** What a system is to hold, with what it keeps of nodes that could not be translated. */

@@ -1,9 +1,9 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import java.net.URI;
 import java.util.Optional;
 

@@ -1,11 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.Optional;
-import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -105,7 +105,9 @@ final class Driver {
             this.refused = refused;
         }
 
-        private void carryOut(List<WantedObject> harmed, Map<ObjectKey, ObjectNode> found, Map<ObjectKey, WantedObject> originals) throws BackendException {
+        private void carryOut(
+                List<WantedObject> harmed, Map<ObjectKey, ObjectNode> found, Map<ObjectKey, WantedObject> originals)
+                throws BackendException {
             List<WantedObject> claimed =
                     Stream.concat(plan.puts().stream(), harmed.stream()).toList();
             Set<ObjectKey> unsent = ledger.missing(claimed);

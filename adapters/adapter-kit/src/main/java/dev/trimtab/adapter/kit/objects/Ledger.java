@@ -1,13 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
-import dev.trimtab.model.Path;
-import java.util.function.Predicate;
-import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import dev.trimtab.adapter.kit.objects.LedgerEntry.Borrowed;
+import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,7 +23,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -209,7 +209,8 @@ final class Ledger {
      * @param isUndo whether the adopted objects that it lacks are to be released. Those that an earlier undo left stay so marked
      */
     synchronized void noteWanted(URI system, BiPredicate<ObjectKey, Path> isWanted, boolean isUndo) {
-        for (ObjectKey key : List.copyOf(isUndo ? at(system).present() : at(system).undone())) {
+        for (ObjectKey key :
+                List.copyOf(isUndo ? at(system).present() : at(system).undone())) {
             change(key, entry -> entry.undone(!isWanted.test(key, entry.origin())));
         }
     }
@@ -316,7 +317,11 @@ final class Ledger {
         LedgerEntry sent = LedgerEntry.first(object, null).with(Requests.LOST);
         put(
                 object.key(),
-                isThere ? sent.accepted(object.body(), clock.instant()).settled(object).with(provenance(object)) : sent.gone(clock.instant()));
+                isThere
+                        ? sent.accepted(object.body(), clock.instant())
+                                .settled(object)
+                                .with(provenance(object))
+                        : sent.gone(clock.instant()));
         index(object.system()).baseline(null);
     }
 

@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

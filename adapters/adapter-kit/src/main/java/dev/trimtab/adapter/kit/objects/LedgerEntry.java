@@ -1,13 +1,13 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.Optional;
-import dev.trimtab.adapter.kit.Provenance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,14 +80,30 @@ record LedgerEntry(
     static LedgerEntry first(WantedObject object, @Nullable ObjectNode found) {
         Borrowed borrowed = found == null ? null : new Borrowed(found, List.of(object.body()));
         return new LedgerEntry(
-                object.system(), object.origin(), null, null, borrowed, false, Requests.ANSWERED.begun(), null, found == null ? null : new Adoption(found, false));
+                object.system(),
+                object.origin(),
+                null,
+                null,
+                borrowed,
+                false,
+                Requests.ANSWERED.begun(),
+                null,
+                found == null ? null : new Adoption(found, false));
     }
 
     /** It is about to be sent again; what its system holds is in doubt from now on. */
     LedgerEntry claimed(WantedObject object) {
         Borrowed present = borrowed == null ? null : borrowed.with(object.body());
         return new LedgerEntry(
-                object.system(), object.origin(), null, settled, present, false, requests.begun(), identifier, adoption);
+                object.system(),
+                object.origin(),
+                null,
+                settled,
+                present,
+                false,
+                requests.begun(),
+                identifier,
+                adoption);
     }
 
     /** It was not there, and was not sent after all. What is there under its name from now on was made by somebody else. */
@@ -96,7 +112,8 @@ record LedgerEntry(
     }
 
     LedgerEntry accepted(ObjectNode body, Instant now) {
-        return new LedgerEntry(system, origin, body, settled, borrowed, false, requests.answered(now), identifier, adoption);
+        return new LedgerEntry(
+                system, origin, body, settled, borrowed, false, requests.answered(now), identifier, adoption);
     }
 
     /** The system may hold something else than it accepted. */
@@ -107,16 +124,27 @@ record LedgerEntry(
     /** The system does not hold it. If it is settled, it is about to be sent again. */
     LedgerEntry gone(Instant now) {
         Adoption rest = settled == null || adoption == null ? null : new Adoption(null, adoption.isUndone);
-        return new LedgerEntry(system, origin, null, settled, null, settled == null, requests.answered(now), null, rest);
+        return new LedgerEntry(
+                system, origin, null, settled, null, settled == null, requests.answered(now), null, rest);
     }
 
     LedgerEntry settled(WantedObject object) {
-        return new LedgerEntry(system, object.origin(), accepted, object.body(), null, false, requests, identifier, adoption);
+        return new LedgerEntry(
+                system, object.origin(), accepted, object.body(), null, false, requests, identifier, adoption);
     }
 
     /** The system accepted a change as a whole, and this was not in it. */
     LedgerEntry unsettled() {
-        return new LedgerEntry(system, origin, null, null, borrowed, borrowed == null, requests, identifier, borrowed == null ? null : adoption);
+        return new LedgerEntry(
+                system,
+                origin,
+                null,
+                null,
+                borrowed,
+                borrowed == null,
+                requests,
+                identifier,
+                borrowed == null ? null : adoption);
     }
 
     LedgerEntry with(Requests other) {

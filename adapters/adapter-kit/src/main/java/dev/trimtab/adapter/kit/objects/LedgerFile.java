@@ -29,7 +29,7 @@ final class LedgerFile implements LedgerStore {
             for (JsonNode object : JSON.readTree(change)) {
                 if (object.has("system")) {
                     ObjectKey key = json.key(object);
-entries.put(key, LedgerJson.entry(key, object));
+                    entries.put(key, LedgerJson.entry(key, object));
                 } else {
                     entries.remove(json.key(object));
                 }

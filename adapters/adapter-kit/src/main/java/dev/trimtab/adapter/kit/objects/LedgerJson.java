@@ -1,9 +1,9 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import dev.trimtab.adapter.kit.objects.LedgerEntry.Borrowed;
 import dev.trimtab.model.Path;
 import java.io.IOException;

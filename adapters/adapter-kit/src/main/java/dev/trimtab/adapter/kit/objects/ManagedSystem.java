@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.ChangeInfo;
-import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
@@ -65,7 +65,7 @@ final class ManagedSystem implements AutoCloseable {
             Ledgers ledgers,
             SystemsHealth health,
             AllowedHosts hosts,
- Fence fence) {
+            Fence fence) {
         this.address = address;
         this.isForgotten = isForgotten;
         this.settleTime = settings.settleTime();
@@ -168,10 +168,7 @@ final class ManagedSystem implements AutoCloseable {
      * @return whether there is something new to do
      */
     boolean assign(
-            TargetId target,
-            List<WantedObject> wanted,
-            ChangeInfo change,
-            @Nullable BackendRefusedException refusal) {
+            TargetId target, List<WantedObject> wanted, ChangeInfo change, @Nullable BackendRefusedException refusal) {
         noteWanted(target, wanted, change.isUndo());
         synchronized (assignments) {
             Assignment before = assignments.get(target);
@@ -262,10 +259,13 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     private boolean reach(TargetId target, Assignment assignment) throws BackendException {
-        assignment.undoneTo().ifPresent(wanted -> { // the ledger may have got objects since it was assigned
-            noteWanted(target, wanted, true);
-            noteWanted(target, assignment.wanted(), false);
-        });
+        assignment
+                .undoneTo()
+                .ifPresent(
+                        wanted -> { // the ledger may have got objects since it was assigned
+                            noteWanted(target, wanted, true);
+                            noteWanted(target, assignment.wanted(), false);
+                        });
         boolean isTold = reach(target, ledgers.of(target).goal(address, assignment.wanted(), assignment.transaction()));
         assignment.done();
         return isTold;

@@ -8,7 +8,6 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +86,8 @@ final class ObjectEffects implements EffectAnalyzer {
             Moves.of(movable, after).to().forEach((from, to) -> moved.put(to, before.remove(from)));
             List<ObjectChange> changes = new ArrayList<>();
             for (WantedObject object : after) {
-                WantedObject old = moved.containsKey(object.key()) ? moved.get(object.key()) : before.remove(object.key());
+                WantedObject old =
+                        moved.containsKey(object.key()) ? moved.get(object.key()) : before.remove(object.key());
                 if (old == null) {
                     changes.add(new ObjectChange.Added(object));
                 } else if (!old.body().equals(object.body())) {

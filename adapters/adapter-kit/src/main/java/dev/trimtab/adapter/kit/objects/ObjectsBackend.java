@@ -1,8 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.EffectAnalyzer;
-import dev.trimtab.adapter.kit.ChangeInfo;
-import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,7 +8,10 @@ import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
@@ -105,7 +105,7 @@ public final class ObjectsBackend implements Backend {
                 forgotten,
                 AllowedHosts.ALL,
                 _ -> Set.of(),
-Fence.NONE);
+                Fence.NONE);
     }
 
     /**
@@ -135,7 +135,7 @@ Fence.NONE);
                 forgotten,
                 AllowedHosts.of(context),
                 context::adapters,
-context.fence());
+                context.fence());
     }
 
     private ObjectsBackend(
@@ -177,8 +177,7 @@ context.fence());
     }
 
     @Override
-    public void apply(TargetId target, Configuration configuration, ChangeInfo info)
-            throws BackendException {
+    public void apply(TargetId target, Configuration configuration, ChangeInfo info) throws BackendException {
         if (client.convergesInBackground()) {
             assign(target, configuration, info);
             return;
@@ -259,15 +258,12 @@ context.fence());
 
     private Translator translator(TargetId target, Map<TargetId, TargetTranslator> made, Combination.Held held) {
         Set<String> present = adapters.apply(target);
-        return made
-                .compute(
+        return made.compute(
                         target,
                         (_, known) -> known != null && known.adapters().equals(present)
                                 ? known
                                 : new TargetTranslator(
-                                        present,
-                                        new Translator(
-                                                translation.forTarget(target, present), held)))
+                                        present, new Translator(translation.forTarget(target, present), held)))
                 .translator();
     }
 
@@ -414,8 +410,8 @@ context.fence());
 
     private synchronized Watched watch(URI address) {
         return systems.computeIfAbsent(address, _ -> {
-            var system =
-                    new ManagedSystem(address, forgotten.contains(address), settings, client, ledgers, health, hosts, fence);
+            var system = new ManagedSystem(
+                    address, forgotten.contains(address), settings, client, ledgers, health, hosts, fence);
             var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {
                 watched.watch().start();

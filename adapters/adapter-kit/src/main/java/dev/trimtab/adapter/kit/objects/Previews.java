@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Preview;
@@ -13,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says what a translation would change at its systems. Changes neither them nor the ledger. */
 final class Previews {

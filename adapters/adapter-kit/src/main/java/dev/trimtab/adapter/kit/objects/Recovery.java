@@ -1,9 +1,9 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.HashMap;

@@ -55,7 +55,7 @@ final class StoredLedger implements LedgerStore {
             JsonNode object = JSON.readTree(text);
             if ((object.path(GENERATION).asLong() == generation) == ofThisGeneration) {
                 ObjectKey key = json.key(object);
-entries.put(key, LedgerJson.entry(key, object));
+                entries.put(key, LedgerJson.entry(key, object));
             }
         }
         return entries;

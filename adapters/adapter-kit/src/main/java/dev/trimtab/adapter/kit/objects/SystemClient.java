@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.model.TargetId;
-import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;

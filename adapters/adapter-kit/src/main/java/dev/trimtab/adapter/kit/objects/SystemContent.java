@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.function.BiPredicate;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,8 @@ record SystemContent(List<WantedObject> objects, Predicate<Path> served, List<Vi
     static BiPredicate<ObjectKey, Path> having(List<WantedObject> objects, Predicate<ObjectKind> isMovable) {
         return (key, origin) -> {
             int at = search(objects, key);
-            return at >= 0 && (!isMovable.test(key.kind()) || objects.get(at).origin().equals(origin));
+            return at >= 0
+                    && (!isMovable.test(key.kind()) || objects.get(at).origin().equals(origin));
         };
     }
 

@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.net.URI;
 import java.util.ArrayList;

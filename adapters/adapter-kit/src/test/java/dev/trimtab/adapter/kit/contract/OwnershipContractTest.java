@@ -137,7 +137,11 @@ class OwnershipContractTest {
             JsonNode held = held(name);
             return held.isMissingNode()
                     ? Map.of()
-                    : Map.of(name, new Held(Path.parse("/host[name=" + name + "]"), held.path("note").asText()));
+                    : Map.of(
+                            name,
+                            new Held(
+                                    Path.parse("/host[name=" + name + "]"),
+                                    held.path("note").asText()));
         }
 
         @Override

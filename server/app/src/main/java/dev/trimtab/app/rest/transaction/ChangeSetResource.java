@@ -126,7 +126,7 @@ public final class ChangeSetResource {
         ObjectNode body = ChangeSetJson.review(review);
         if (review.mistakes().isEmpty()) {
             changes.addEffects(principal, review.preview(), body);
-            changes.addPreviews(principal, review.preview().changes(), body);
+            changes.addPreviews(principal, review.preview().changes(), false, body);
             Map<String, Set<String>> needs = approvals.needs(principal, review.set());
             if (!needs.isEmpty()) {
                 body.set("approvalRules", ApprovalResource.rules(needs));

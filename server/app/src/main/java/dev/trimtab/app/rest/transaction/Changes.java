@@ -170,7 +170,7 @@ public final class Changes {
         }
         ObjectNode body = body(result, targets);
         if (options.dryRun()) {
-            addPreviews(principal, result.targets(), body);
+            addPreviews(principal, result.targets(), result.isUndo(), body);
         } else {
             pendingCommit(principal, result, options.confirmation())
                     .ifPresent(commit -> body.set("pending-commit", PendingCommitResource.json(commit)));
@@ -191,9 +191,9 @@ public final class Changes {
     }
 
     /** Adds what the adapters would do for changes that are not committed, if they tell. */
-    void addPreviews(Principal principal, Map<TargetId, TargetChange> changes, ObjectNode body) {
+    void addPreviews(Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo, ObjectNode body) {
         new TreeMap<>(changes).forEach((target, change) -> {
-            for (BackendPreview preview : services.backendService().previews(principal, target, change)) {
+            for (BackendPreview preview : services.backendService().previews(principal, target, change, isUndo)) {
                 body.withArrayProperty("previews")
                         .addObject()
                         .put("target", target.value())

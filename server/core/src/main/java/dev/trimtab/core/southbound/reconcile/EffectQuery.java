@@ -22,7 +22,7 @@ public record EffectQuery(Backend backend, SentRevisions held) {
         return configuration.revision() + "@" + configuration.time();
     }
 
-    /** @param after null for no configuration at all */
+    /** The effects of one change; {@code after} is null for no configuration at all. */
     public List<SystemEffect> of(TargetSnapshot before, @Nullable TargetSnapshot after, boolean isUndo)
             throws BackendRefusedException, BackendUnavailableException {
         BackendChange change = after == null

@@ -1,0 +1,72 @@
+package dev.trimtab.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.trimtab.fixtures.kubernetes.SimulatedClusters;
+import dev.trimtab.fixtures.server.ServerProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command line before an effect that an undo cannot repair. util-linux's {@code script} gives it a terminal. */
+@Tag("slow")
+@DisplayName("trimtab, the command line, before an uninstall")
+class DestructiveCommandTest {
+    private static final Path SCRIPT = Path.of("/usr/bin/script");
+    private static final String UNINSTALL = "uninstalls the release hello/hello";
+    private static final String QUESTION = "Make this change?";
+
+    @Test
+    void asksAPersonAndTellsAScript(@TempDir Path folder) {
+        assumeTrue(
+                Files.isExecutable(SCRIPT) && System.getProperty("os.name").equals("Linux"), "util-linux is missing");
+        try (var clusters = new SimulatedClusters(3);
+                ServerProcess server = AcmeServer.startEmpty(folder.resolve("server"))) {
+            Program trimtab = Program.jar("cli/target/trimtab-cli.jar")
+                    .in(Map.of("TRIMTAB_SESSION", folder.resolve("session.json").toString()));
+            String url = "http://127.0.0.1:" + server.restPort();
+            trimtab.runWithInput(server.password() + "\n", "login", "--user", "admin", "--server", url);
+            trimtab.run("set", "-t", "system", "/system/targets/target[name=edge]", """
+                    {"model":"lifecycle","version":"1.0.0","connection":{"adapter":"lifecycle"},"adapter-access":{"host":["%s"]}}""".formatted(
+                            String.join("\",\"", clusters.hosts())));
+            trimtab.run(
+                    "set",
+                    "-t",
+                    "edge",
+                    "/",
+                    clusters.configuration(List.of("hello")).toString());
+            Program first = trimtab.with("delete", "-t", "edge", "/cluster[name=edge-01]");
+
+            Program.Outcome declined = atATerminal(first, "n\n");
+            assertThat(declined.exit()).isEqualTo(1);
+            assertThat(declined.out()).containsSubsequence(UNINSTALL, QUESTION, "nothing was changed");
+            assertThat(first.run("--dry-run").out()).contains(UNINSTALL);
+            assertThat(atATerminal(first, "y\n").out()).containsSubsequence(UNINSTALL, QUESTION, "committed");
+
+            assertThat(atATerminal(trimtab.with("delete", "-t", "edge", "/cluster[name=edge-02]", "--yes"), "")
+                            .out())
+                    .containsSubsequence("committed", UNINSTALL)
+                    .doesNotContain(QUESTION);
+            assertThat(atATerminal(trimtab.with("set", "-t", "edge", "/cluster[name=edge-03]/description", "new"), "")
+                            .out())
+                    .contains("committed")
+                    .doesNotContain(QUESTION);
+            assertThat(trimtab.run("delete", "-t", "edge", "/cluster[name=edge-03]")
+                            .out())
+                    .containsSubsequence("committed", UNINSTALL);
+        }
+    }
+
+    private static Program.Outcome atATerminal(Program command, String typed) {
+        String line = command.command().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+        return new Program(List.of(SCRIPT.toString(), "-qec", line, "/dev/null"), command.environment())
+                .runWithInput(typed);
+    }
+}
