@@ -54,7 +54,7 @@ final class ModelFiles implements Translation {
         if (part.path().isRoot()) {
             ObjectNode rest = rest(root, part.subtree());
             if (!rest.isEmpty()) {
-                wanted.add(git.file("configuration.yaml", part.path(), YamlText.of(rest)));
+                wanted.add(git.file("configuration.yaml", part.path(), text(rest)));
             }
             return;
         }
@@ -66,7 +66,11 @@ final class ModelFiles implements Translation {
         }
         path.append(GitPaths.escape(list.keys().stream().map(part::key).toArray(String[]::new)))
                 .append(".yaml");
-        wanted.add(git.file(path.toString(), part.path(), YamlText.of(PublicForm.members(list, part.subtree()))));
+        wanted.add(git.file(path.toString(), part.path(), text(PublicForm.members(list, part.subtree()))));
+    }
+
+    private static String text(ObjectNode content) {
+        return AdapterHeader.LINE + YamlText.of(content);
     }
 
     /** What is not in the files of entries. Of a list that is ordered by the user, that is the order of its keys. */

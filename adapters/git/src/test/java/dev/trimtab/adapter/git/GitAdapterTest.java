@@ -71,10 +71,12 @@ class GitAdapterTest {
                         "live/step/first.yaml",
                         "live/step/second.yaml")
                 .containsEntry(
-                        "live/shop/shelf/a.yaml", "name: a\ntag:\n  - \"010\"\n  - z\nitem:\n  - id: 9\n  - id: 10\n")
+                        "live/shop/shelf/a.yaml",
+                        AdapterHeader.LINE + "name: a\ntag:\n  - \"010\"\n  - z\nitem:\n  - id: 9\n  - id: 10\n")
                 .containsEntry(
                         "live/configuration.yaml",
-                        "shop:shop:\n  title: \"no\"\nshop:step:\n  - name: second\n  - name: first\n");
+                        AdapterHeader.LINE
+                                + "shop:shop:\n  title: \"no\"\nshop:step:\n  - name: second\n  - name: first\n");
     }
 
     @Test
@@ -97,7 +99,8 @@ class GitAdapterTest {
         origin.push("live/shop/shelf/a.yaml", "edited");
 
         backend.resume(Map.of());
-        await().until(() -> "name: a\nnote: old\n".equals(origin.files().get("live/shop/shelf/a.yaml")));
+        await().until(() -> (AdapterHeader.LINE + "name: a\nnote: old\n")
+                .equals(origin.files().get("live/shop/shelf/a.yaml")));
         apply(2, "{}");
 
         assertThat(origin.files()).containsOnlyKeys("live/shop/shelf/README");
@@ -123,7 +126,8 @@ class GitAdapterTest {
                 .containsExactly("""
                 --- a/live/shop/shelf/a.yaml
                 +++ b/live/shop/shelf/a.yaml
-                @@ -1,2 +1,2 @@
+                @@ -1,3 +1,3 @@
+                 # Written by Trimtab's adapter git, without secrets. It cannot be read back.
                  name: a
                 -note: old
                 +note: new
