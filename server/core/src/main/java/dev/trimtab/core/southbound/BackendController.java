@@ -19,6 +19,7 @@ import dev.trimtab.core.southbound.reconcile.Reconciler;
 import dev.trimtab.core.southbound.reconcile.Releases;
 import dev.trimtab.core.southbound.reconcile.Results;
 import dev.trimtab.core.southbound.reconcile.SentRevisions;
+import dev.trimtab.core.southbound.reconcile.UnrestoredBackend;
 import dev.trimtab.core.southbound.state.Accounting;
 import dev.trimtab.core.southbound.state.InitialSync;
 import dev.trimtab.core.southbound.state.Observation;
@@ -60,6 +61,7 @@ final class BackendController implements Controller {
             Holdings holdings,
             Results results,
             Releases releases,
+            UnrestoredTargets unrestored,
             LongFunction<Optional<CommittedTransaction>> log,
             InitialSync initialSync,
             Adoption adoption,
@@ -138,6 +140,7 @@ final class BackendController implements Controller {
     @Override
     public void run(Context supervision) {
         shared.releases().recordRemoval(id.target());
+        boolean isRestored = shared.unrestored().reason(id.target()).isEmpty();
         long term = shared.mastership().next();
         SentRevisions held = takeOver();
         if (held == null) {
@@ -169,7 +172,11 @@ final class BackendController implements Controller {
             drift.applied();
         };
         try {
-            new Reconciler(context, backend, backlog, term, onApplied, drift::look).run();
+            if (isRestored) {
+                new Reconciler(context, backend, backlog, term, onApplied, drift::look).run();
+            } else {
+                new UnrestoredBackend(context, backend, backlog).run();
+            }
         } finally {
             driftCheck.cancel();
             drift.end();

@@ -67,6 +67,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final StateReports reports;
     private final Holdings holdings;
     private final Releases releases;
+    private final UnrestoredTargets unrestored;
     private final LongFunction<Optional<CommittedTransaction>> log;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
@@ -119,6 +120,12 @@ public final class Southbound implements Backends, AutoCloseable {
         this.holdings = new Holdings(store, targets);
         this.log = store::transaction;
         this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
+        this.unrestored = new UnrestoredTargets(store, this::restart);
+    }
+
+    /** The targets whose backends get nothing. */
+    public UnrestoredTargets unrestored() {
+        return unrestored;
     }
 
     /** The same as {@link #start(Supervisor)}, under a supervisor of its own. */
@@ -297,10 +304,7 @@ public final class Southbound implements Backends, AutoCloseable {
                     present == null ? List.of() : present.settings().backends().values());
         }
         if (present != null && !present.settings().equals(wanted)) {
-            present.backends().forEach(BackendController::withdraw);
-            present.end();
-            present.state().withdraw();
-            running.remove(target);
+            stop(target, present);
             present = null;
         }
         if (closed || present != null) {
@@ -317,6 +321,22 @@ public final class Southbound implements Backends, AutoCloseable {
         }
     }
 
+    private void stop(TargetId target, Running present) {
+        present.backends().forEach(BackendController::withdraw);
+        present.end();
+        present.state().withdraw();
+        running.remove(target);
+    }
+
+    /** New controllers begin with the newest configuration, so no backend gets one from before a release. */
+    private synchronized void restart(TargetId target) {
+        Running present = running.get(target);
+        if (present != null && targets.settings(target).isPresent()) {
+            stop(target, present);
+            follow(target);
+        }
+    }
+
     private Running launch(TargetSettings settings, TargetState state) {
         var common = new BackendController.Shared(
                 targets,
@@ -325,6 +345,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 holdings,
                 results,
                 releases,
+                unrestored,
                 log,
                 initialSync,
                 (target, present, operations) -> adoption.commit(target, present, operations),
