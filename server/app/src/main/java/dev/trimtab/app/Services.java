@@ -159,6 +159,7 @@ final class Services implements AutoCloseable {
                 transactions,
                 reads,
                 workflows,
+                southbound.unrestored(),
                 config.credentials(),
                 config.data().resolve("git")));
         parts.keep(node.instruments().metrics().add(new GitMetrics(gitOps))::run);

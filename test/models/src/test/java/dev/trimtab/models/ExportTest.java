@@ -8,6 +8,7 @@ import dev.trimtab.app.gitops.files.Merge;
 import dev.trimtab.app.gitops.files.Operations;
 import dev.trimtab.app.gitops.files.SealingKeys;
 import dev.trimtab.app.gitops.files.TargetFiles;
+import dev.trimtab.app.gitops.files.TargetFolder;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -96,13 +97,21 @@ class ExportTest {
                     snapshot(served, draft -> TreeEdits.put(draft, model, Instance.root(model), stored));
             Map<String, String> export = export(wanted);
             Map<String, FileText> texts = new HashMap<>();
-            export.forEach((name, text) -> texts.put(name, FileText.of(text)));
-            var files = new TargetFiles(TARGET, model.root(), texts, keys);
+            export.forEach((name, text) -> texts.put(TARGET + "/" + name, FileText.of(text)));
+            var files = new TargetFiles(
+                    TARGET,
+                    model.root(),
+                    Objects.requireNonNull(TargetFolder.byTarget(texts).get(TARGET)),
+                    keys);
 
-            assertThat(Operations.of(LiveFiles.of(wanted), null, files, true, PRUNING))
+            assertThat(Operations.of(LiveFiles.of(wanted), null, files, true, PRUNING)
+                            .all())
                     .as("%s, seed %d: %s", model, seed, export)
                     .isEmpty();
-            TargetSnapshot reached = after(other, Operations.of(LiveFiles.of(other), null, files, true, PRUNING));
+            TargetSnapshot reached = after(
+                    other,
+                    Operations.of(LiveFiles.of(other), null, files, true, PRUNING)
+                            .all());
             assertThat(export(reached)).as("%s, seed %d", model, seed).isEqualTo(export);
             other = wanted;
         }
@@ -111,7 +120,7 @@ class ExportTest {
 
     private Map<String, String> export(TargetSnapshot snapshot) {
         var live = LiveFiles.of(snapshot);
-        var none = new TargetFiles(TARGET, live.root(), Map.of(), keys);
+        var none = new TargetFiles(TARGET, live.root(), TargetFolder.missing(TARGET, Map.of()), keys);
         Map<String, String> files = new TreeMap<>();
         live.files()
                 .forEach((name, top) -> files.put(name, none.text(top, Objects.requireNonNull(live.read(top)), null)));

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.eclipse.jgit.internal.storage.file.ObjectDirectory;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.ObjectLoader;
@@ -28,7 +29,6 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevSort;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.treewalk.TreeWalk;
-import org.eclipse.jgit.treewalk.filter.PathFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +42,16 @@ public final class Remote implements AutoCloseable {
 
     /** A commit as people see it. */
     public record Commit(String id, String author, String email, String message) {}
+
+    /** What a commit has at a path, with the id of its content. */
+    public record Entry(Kind kind, String id) {}
+
+    /** What Git can have in a folder, beside folders. */
+    public enum Kind {
+        FILE,
+        LINK,
+        SUBMODULE
+    }
 
     /** Who made a change, when and why; a null author is Trimtab itself. */
     public record Note(@Nullable String author, Instant time, String message) {}
@@ -119,28 +129,41 @@ public final class Remote implements AutoCloseable {
         return branch.locked(repository -> Signatures.problem(repository, repository.parseCommit(id(id)), keys));
     }
 
-    /** The id of each file's content, by its path below the folder of the settings. */
-    public SortedMap<String, String> files(String commit) throws BackendException {
+    /**
+     * Everything but folders, by its path below the folder of the settings. If that folder, or one above it, is a link or a submodule, it is
+     * the only entry, with the path {@code .}.
+     */
+    public SortedMap<String, Entry> entries(String commit) throws BackendException {
         return branch.locked(repository -> {
             try (var walk = new TreeWalk(repository)) {
                 walk.addTree(repository.parseCommit(id(commit)).getTree());
-                walk.setRecursive(true);
-                if (!settings.folder().isEmpty()) {
-                    walk.setFilter(PathFilter.create(settings.folder()));
-                }
-                SortedMap<String, String> files = new TreeMap<>();
+                SortedMap<String, Entry> entries = new TreeMap<>();
                 String folder = path("");
                 while (walk.next()) {
                     String path = walk.getPathString();
-                    if (path.startsWith(folder) && walk.getFileMode(0).getObjectType() == Constants.OBJ_BLOB) {
-                        files.put(
-                                path.substring(folder.length()),
-                                walk.getObjectId(0).name());
+                    boolean isBelow = path.startsWith(folder);
+                    if (!isBelow && !folder.startsWith(path + "/")) {
+                        continue;
+                    }
+                    if (walk.isSubtree()) {
+                        walk.enterSubtree();
+                    } else if (isBelow || kind(walk) != Kind.FILE) {
+                        entries.put(
+                                isBelow ? path.substring(folder.length()) : ".",
+                                new Entry(kind(walk), walk.getObjectId(0).name()));
                     }
                 }
-                return files;
+                return entries;
             }
         });
+    }
+
+    private static Kind kind(TreeWalk walk) {
+        return switch (walk.getRawMode(0) & FileMode.TYPE_MASK) {
+            case FileMode.TYPE_SYMLINK -> Kind.LINK;
+            case FileMode.TYPE_GITLINK -> Kind.SUBMODULE;
+            default -> Kind.FILE;
+        };
     }
 
     /** The bytes of a file; one of more than 16 MiB is refused. */

@@ -1,6 +1,5 @@
 package dev.trimtab.app.gitops;
 
-import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.app.gitops.authority.Authorities;
 import dev.trimtab.app.gitops.authority.Authority;
 import dev.trimtab.app.gitops.authority.AuthorityCheck;
@@ -17,6 +16,7 @@ import dev.trimtab.app.gitops.settings.Owner;
 import dev.trimtab.app.gitops.settings.Place;
 import dev.trimtab.app.gitops.settings.Repositories;
 import dev.trimtab.app.gitops.settings.RepositorySettings;
+import dev.trimtab.app.policy.RestoredBindings;
 import dev.trimtab.app.rollout.Rollouts;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -29,6 +29,7 @@ import dev.trimtab.core.history.VisibleChanges;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
@@ -46,6 +47,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +88,7 @@ public final class GitOps implements AutoCloseable {
             TransactionService transactions,
             ReadService reads,
             Workflows workflows,
+            UnrestoredTargets unrestored,
             java.nio.file.Path credentials,
             java.nio.file.Path clones) {}
 
@@ -99,6 +103,7 @@ public final class GitOps implements AutoCloseable {
                 new Authorities(parts.targets(), parts.models(), new Overrides(parts.store(), clock)),
                 new SealingKeys(parts.store()),
                 new RolloutProgress(new Rollouts(parts.workflows(), parts.reads(), parts.transactions(), clock)),
+                parts.unrestored(),
                 parts.credentials(),
                 parts.clones(),
                 clock);
@@ -284,6 +289,11 @@ public final class GitOps implements AutoCloseable {
 
     /** The private keys open every secret of every target. */
     public String sealingKeys(Principal principal) {
+        requireKeyHolder(principal);
+        return services.keys().export();
+    }
+
+    private void requireKeyHolder(Principal principal) {
         requireAdministrator(principal, "read the sealing key");
         if (!services.targets().all().stream()
                 .allMatch(view -> authorizer
@@ -293,18 +303,47 @@ public final class GitOps implements AutoCloseable {
                             principal.subject() + " may not reveal every secret, and so not read the sealing key")
                     .asException();
         }
-        return services.keys().export();
     }
 
     public void addSealingKeys(Principal principal, List<Sealed.Key> keys) {
-        var _ = sealingKeys(principal); // whoever chooses the key can open what is sealed to it
-        keys.reversed().forEach(services.keys()::add);
+        requireKeyHolder(principal); // whoever chooses the key can open what is sealed to it
+        services.keys().add(keys);
     }
 
-    public Recovery.Result recover(Principal principal, Supplier<GitSettings> git, Supplier<List<Sealed.Key>> keys) {
+    /** Restores a deployment. The request is decoded only if the principal may do that. */
+    public Recovery.Result recover(Principal principal, Supplier<Recovery.Request> request) {
         requireAdministrator(principal, "recover a deployment");
-        var _ = sealingKeys(principal);
-        return new Recovery(services, planner).run(principal, git.get(), keys.get());
+        requireKeyHolder(principal);
+        return new Recovery(services, planner, restoredBindings()).run(principal, request.get());
+    }
+
+    public RestoredBindings restoredBindings() {
+        return new RestoredBindings(services.store(), services.targets());
+    }
+
+    /** The targets that are not restored, each with the reason. A reason tells of repositories, so it is for those who may read them. */
+    public SortedMap<TargetId, String> unrestored(Principal principal) {
+        if (!authorizer.decide(principal, Action.READ, TargetId.SYSTEM).allows(Repositories.PATH)) {
+            return new TreeMap<>();
+        }
+        SortedMap<TargetId, String> all = services.unrestored().all();
+        all.keySet()
+                .removeIf(target -> services.targets().settings(target).isEmpty()
+                        || !authorizer.decide(principal, Action.READ, target).allowsAnything());
+        return all;
+    }
+
+    /** Has a target that is not restored sent to its backends and written back, as it is now. */
+    public void release(Principal principal, TargetId target) {
+        var _ = reads.read(principal, Action.READ, target);
+        requireAdministrator(principal, "release a target");
+        if (services.unrestored().reason(target).isEmpty()) {
+            throw new Failure.FailedPrecondition("target " + target + " does not wait for a release").asException();
+        }
+        services.unrestored().release(target);
+        authority(target).repository().ifPresent(repository -> {
+            var _ = controller(repository.name()).sync(false);
+        });
     }
 
     /** Whoever may change who owns what. */

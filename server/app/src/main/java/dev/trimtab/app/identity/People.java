@@ -112,7 +112,8 @@ public final class People {
         }
     }
 
-    private void requireAdministrator(Principal by) {
+    /** Refuses whoever may not manage accounts. */
+    public void requireAdministrator(Principal by) {
         if (!may(by, Action.ADMIN)) {
             throw new Failure.Denied(by.subject() + " may not manage users and service accounts").asException();
         }

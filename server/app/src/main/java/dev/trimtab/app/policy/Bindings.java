@@ -27,7 +27,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
 /** Takes an account that is removed out of the role bindings, so that the next account with its name does not get its roles. */
 public record Bindings(TransactionService transactions, ReadService reads) {
-    private static final Path USERS = Path.parse("/system/bindings/binding[name=*]/user");
+    static final Path USERS = Path.parse("/system/bindings/binding[name=*]/user");
 
     /**
      * Commits the removal of an account and the change of the bindings, all or nothing.

@@ -18,6 +18,7 @@ import dev.trimtab.app.rest.data.ModelWrites;
 import dev.trimtab.app.rest.data.PickResource;
 import dev.trimtab.app.rest.gitops.AuthorityResource;
 import dev.trimtab.app.rest.gitops.PlanResource;
+import dev.trimtab.app.rest.gitops.RecoveryResource;
 import dev.trimtab.app.rest.gitops.RepositoryResource;
 import dev.trimtab.app.rest.http.BodyMemory;
 import dev.trimtab.app.rest.http.Fingerprints;
@@ -383,7 +384,10 @@ public final class RestServer implements AutoCloseable {
                         session.administers(repositories::privateKey),
                         POST,
                         session.administers(repositories::addKey)));
-        routes.post("/api/v1/recovery", session.administers(repositories::recover));
+        var recovery =
+                new RecoveryResource(services.gitOps(), services.identities().people());
+        routes.post("/api/v1/recovery", session.administers(recovery::recover));
+        routes.post("/api/v1/targets/{target}/release", session.administers(recovery::release));
         var authority = new AuthorityResource(services.gitOps(), services.reads());
         routes.get("/api/v1/targets/{target}/authority", session.known(authority::get));
         routes.add(

@@ -1113,6 +1113,7 @@ paths:
           description: The files.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Export'}}
+        '422': {$ref: '#/components/responses/Invalid'}
   /api/v1/plans:
     post:
       operationId: makePlan
@@ -1241,6 +1242,19 @@ paths:
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/targets/{target}/release:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: releaseTarget
+      tags: [git]
+      summary: Release a target that is not restored
+      description: Its backends and its repository get its configuration as it is now, also if that is empty.
+      responses:
+        <<: *read-one
+        '204':
+          description: It is released.
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/targets/{target}/authority:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:
@@ -2702,6 +2716,7 @@ components:
         description: {type: string, maxLength: 200}
         groups: *groups
         disabled: {type: boolean, default: false}
+        inheritBindings: {type: boolean, description: Whether it gets the bindings that a recovery has restored for its name. Without it such a name is refused.}
     AccountChanges:
       type: object
       additionalProperties: false
@@ -2728,6 +2743,7 @@ components:
         description: {type: string, maxLength: 200}
         groups: *groups
         disabled: {type: boolean, default: false}
+        inheritBindings: {type: boolean, description: Whether it gets the bindings that a recovery has restored for its name. Without it such a name is refused.}
     AccessToken:
       type: object
       required: [name, created, expires]
@@ -3052,12 +3068,24 @@ components:
         runningVersion: {type: string}
         health: {type: string, enum: [ready, progressing, unhealthy, drifted, failed, unknown]}
         message: {type: string, description: 'Why it is not ready, or the hold.'}
+    SpecialFiles:
+      type: object
+      additionalProperties: {type: string}
+      description: What is neither a file nor a folder, by its path. Each is `link`, `submodule` or `other`.
+    UnrestoredTarget:
+      type: object
+      description: A target that is neither sent nor written back until it is released.
+      required: [target, reason]
+      properties:
+        target: {type: string}
+        reason: {type: string}
     ExportRequest:
       type: object
       additionalProperties: false
       properties:
         targets: {type: array, items: {type: string}}
-        files: {type: object, additionalProperties: {type: string}, description: Earlier files whose ciphertexts and comments are kept.}
+        files: {type: object, additionalProperties: {type: string}, description: 'Earlier files whose ciphertexts and comments are kept, and their values that you may not read.'}
+        special: {$ref: '#/components/schemas/SpecialFiles'}
     Export:
       type: object
       required: [targets, masked, gone, files]
@@ -3065,6 +3093,8 @@ components:
         gone: {type: array, items: {type: string}, description: The earlier files of entries that no longer exist.}
         targets: {type: array, items: {type: string}}
         masked: {type: array, items: {type: string}, description: Targets with secrets that you may not reveal.}
+        partial: {type: array, items: {type: string}, description: Targets of which you may not read everything.}
+        skipped: {type: array, items: {type: object}, description: 'The first 100 earlier files that cannot be read and stay as they are, each with `file`, `line` and `reason`.'}
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
     PlanRequest:
       type: object
@@ -3072,6 +3102,7 @@ components:
       required: [files]
       properties:
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
+        special: {$ref: '#/components/schemas/SpecialFiles'}
         prune: {type: boolean, default: false, description: Whether what the files lack is removed.}
     Plan:
       type: object
@@ -3081,6 +3112,8 @@ components:
         targets: {type: array, items: {type: object}, description: As in the answer to a dry run.}
         keptCount: {type: integer, format: int64}
         kept: {type: array, items: {type: object}, description: The first 100 places that only `prune` would remove.}
+        unseen: {type: array, items: {type: object}, description: The places at or below which it may change values that you may not read.}
+        previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: As in the answer to a dry run.}
         digest: {type: string}
         revisions: {type: object, additionalProperties: {type: integer, format: int64}}
     PlanToApply:
@@ -3089,6 +3122,7 @@ components:
       required: [files, digest, revisions]
       properties:
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
+        special: {$ref: '#/components/schemas/SpecialFiles'}
         prune: {type: boolean, default: false}
         digest: {type: string}
         revisions: {type: object, additionalProperties: {type: integer, format: int64}}
@@ -3097,6 +3131,7 @@ components:
       required: [repositories]
       properties:
         repositories: {type: array, items: {$ref: '#/components/schemas/Repository'}}
+        unrestored: {type: array, items: {$ref: '#/components/schemas/UnrestoredTarget'}}
     Repository:
       type: object
       required: [name, url, branch, folder, follows, writesBack, state]
@@ -3163,6 +3198,7 @@ components:
         folder: {type: string}
         credentials: {type: string}
         sealingKey: {type: string}
+        inheritBindings: {type: boolean, description: Whether accounts that the server has get the restored bindings that name them.}
     Recovery:
       type: object
       required: [commit, transaction, targets, rollouts]
@@ -3171,6 +3207,8 @@ components:
         transaction: {type: integer, format: int64}
         targets: {type: array, items: {type: string}}
         rollouts: {type: array, items: {type: string}, description: A sentence for each rollout that was under way.}
+        unrestored: {type: array, items: {$ref: '#/components/schemas/UnrestoredTarget'}}
+        notInGit: {type: array, items: {type: string}, description: A sentence for each kind of thing that does not come back.}
     Owner: {type: string, enum: [trimtab, git, environment]}
     Authority:
       type: object

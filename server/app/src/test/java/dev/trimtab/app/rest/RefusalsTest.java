@@ -155,6 +155,7 @@ final class RefusalsTest {
         "POST,   /api/v1/sealing-key/private,                      403, 403",
         "POST,   /api/v1/recovery,                                 403, 403",
         "GET,    /api/v1/targets/acme/authority,                   200, 404",
+        "POST,   /api/v1/targets/acme/release,                     403, 404",
         "POST,   /api/v1/targets/acme/overrides,                   403, 404",
         "DELETE, /api/v1/targets/acme/overrides,                   403, 404",
         "GET,    /api/v1/targets/acme/accounting,                  200, 404",

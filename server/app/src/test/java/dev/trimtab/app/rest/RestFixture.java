@@ -39,6 +39,7 @@ import dev.trimtab.core.pick.PickService;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Backends;
+import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.ConfigStore;
@@ -198,6 +199,7 @@ final class RestFixture implements AutoCloseable {
                         transactions,
                         reads,
                         workflows,
+                        new UnrestoredTargets(store, _ -> {}),
                         folder,
                         folder.resolve("git"))),
                 models,

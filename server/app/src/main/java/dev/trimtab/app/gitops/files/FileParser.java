@@ -2,6 +2,7 @@ package dev.trimtab.app.gitops.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.git.AdapterHeader;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
@@ -32,6 +33,12 @@ final class FileParser {
      * @throws DocumentException with the line and the reason
      */
     ParsedFile parse(SchemaNode schema, String text) {
+        if (AdapterHeader.isIn(text)) {
+            throw new DocumentException(
+                    1,
+                    "the adapter git wrote this file, without secrets, so it cannot be read back; use the repository's"
+                            + " write-back or 'trimtab export' in place of the adapter");
+        }
         Node document = DocumentReader.DEFAULT.one(text);
         Path top = schema.kind() == Kind.ROOT ? Path.ROOT : entry(schema, schema.path(), document);
         return new ParsedFile(top, Values.members(schema, object(schema, top, document)), sealed, text);

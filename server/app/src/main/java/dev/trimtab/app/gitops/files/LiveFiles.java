@@ -68,6 +68,29 @@ public record LiveFiles(VisibleTarget visible) {
         return files().size() == 1 && Objects.requireNonNull(read(Path.ROOT)).isEmpty();
     }
 
+    /** Whether the reader may not see something that the model allows at or below a path. It says nothing of what is configured. */
+    public boolean hides(Path path) {
+        return root().descendant(path)
+                .map(schema -> hides(schema, path))
+                .orElseGet(() -> !visible.visibility().seesAllOf(path));
+    }
+
+    private boolean hides(SchemaNode schema, Path path) {
+        return !visible.visibility().seesAllOf(path)
+                && (Values.isLeaf(schema)
+                        || !visible.visibility().visible(path)
+                        || schema.children().stream()
+                                .filter(child -> child.config() && !child.name().startsWith("@"))
+                                .anyMatch(child -> hides(child, path.child(Values.name(child)))));
+    }
+
+    /** Whether a path names a leaf whose value is secret. */
+    public boolean isSecret(Path path) {
+        return root().descendant(path)
+                .filter(schema -> Values.isLeaf(schema) && schema.isSecret() && !schema.isKey())
+                .isPresent();
+    }
+
     /** The content of the file with this top; null if there is no such entry. */
     public @Nullable ObjectNode read(Path top) {
         Instance at;

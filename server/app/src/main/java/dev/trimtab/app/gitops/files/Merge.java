@@ -7,6 +7,8 @@ import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -118,13 +120,32 @@ public final class Merge {
                 && !our.isEmpty()
                 && !their.isEmpty()
                 && !Values.same(order(our), leaf(path, order(our), base == null ? null : order(before), order(their)));
-        Set<Path> entries = new LinkedHashSet<>((inTheirOrder ? their : our).keySet());
-        entries.addAll((inTheirOrder ? our : their).keySet());
+        Set<Path> entries = inTheirOrder ? reordered(our.keySet(), their.keySet()) : new LinkedHashSet<>(our.keySet());
+        entries.addAll(their.keySet());
         List<JsonNode> merged = entries.stream()
                 .map(entry -> of(schema, entry, our.get(entry), before.get(entry), their.get(entry)))
                 .filter(Objects::nonNull)
                 .toList();
         return merged.isEmpty() ? null : Values.array(merged);
+    }
+
+    /** Their order. An entry that they do not have stays behind the one that it follows in ours. */
+    private static Set<Path> reordered(Set<Path> our, Set<Path> their) {
+        Map<Path, List<Path>> behind = new HashMap<>();
+        Path last = Path.ROOT;
+        for (Path entry : our) {
+            if (their.contains(entry)) {
+                last = entry;
+            } else {
+                behind.computeIfAbsent(last, _ -> new ArrayList<>()).add(entry);
+            }
+        }
+        Set<Path> entries = new LinkedHashSet<>(behind.getOrDefault(Path.ROOT, List.of()));
+        for (Path entry : their) {
+            entries.add(entry);
+            entries.addAll(behind.getOrDefault(entry, List.of()));
+        }
+        return entries;
     }
 
     private static JsonNode order(Map<Path, JsonNode> entries) {

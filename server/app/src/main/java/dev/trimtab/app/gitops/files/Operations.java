@@ -3,6 +3,8 @@ package dev.trimtab.app.gitops.files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -14,9 +16,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The operations that lead a target from its configuration to what files say. They name only what differs, so others may change the rest meanwhile. */
 public final class Operations {
@@ -24,13 +28,17 @@ public final class Operations {
     /** More new entries of one list are one operation: a transaction has a bound on their number. */
     private static final int SINGLE_ENTRIES_MAX = 100;
 
+    private final LiveFiles live;
     private final TargetId target;
     private final SchemaNode root;
     private final List<Operation> deletes = new ArrayList<>();
     private final List<Operation> writes = new ArrayList<>();
     private final Map<Path, Map<Path, JsonNode>> created = new LinkedHashMap<>();
+    /** The nodes that are written as a whole, with values that come from the configuration. */
+    private final List<Path> rewritten = new ArrayList<>();
 
     private Operations(LiveFiles live) {
+        this.live = live;
         target = live.target();
         root = live.root();
     }
@@ -43,8 +51,9 @@ public final class Operations {
      * @param merge says what is taken from the files
      * @throws FileException with the files that cannot be read
      */
-    public static List<Operation> of(
+    public static Operations of(
             LiveFiles live, @Nullable TargetFiles base, TargetFiles files, boolean isWhole, Merge merge) {
+        files.requireComplete();
         Map<String, Path> tops = isWhole || base == null ? live.files() : Map.of();
         Set<String> names = new TreeSet<>(isWhole || base == null ? files.names() : files.differingFrom(base));
         names.addAll(tops.keySet());
@@ -78,14 +87,35 @@ public final class Operations {
         if (!faults.isEmpty()) {
             throw new FileException(faults);
         }
-        return operations.all();
+        return operations;
     }
 
     private static @Nullable JsonNode content(@Nullable ParsedFile file) {
         return file == null ? null : file.content();
     }
 
-    private List<Operation> all() {
+    /**
+     * For whoever commits {@link #all} without expecting a revision. These go first, and fail with {@code Conflict} if the operations would
+     * overwrite a write that was made after the configuration was read.
+     */
+    public List<Operation> conditions() {
+        TargetSnapshot read = live.visible().view().snapshot();
+        NormalizedNode readAnnotations =
+                Annotations.below(read.model()).flatMap(read::read).orElse(null);
+        var unchanged = new Operation.Condition(
+                read.revision().value(),
+                (at, node, annotations) ->
+                        Objects.equals(node, read.read(at.id()).orElse(null))
+                                        && Objects.equals(annotations, readAnnotations)
+                                ? Optional.empty()
+                                : Optional.of(new Failure.Conflict(
+                                        target, read.revision(), read.revision().next())));
+        return rewritten.stream()
+                .<Operation>map(path -> new Operation.Require(target, path, unchanged))
+                .toList();
+    }
+
+    public List<Operation> all() {
         List<Operation> all = new ArrayList<>(deletes);
         all.addAll(writes);
         created.forEach((list, entries) -> {
@@ -132,12 +162,25 @@ public final class Operations {
         boolean isMoved = schema.orderedByUser()
                 && !all.stream().filter(now::containsKey).toList().equals(List.copyOf(now.keySet()));
         if (after != null && (isMoved || all.stream().anyMatch(Path::hasWildcard))) {
+            rewrite(path);
             writes.add(new Operation.Replace(target, path, Values.value(after)));
         } else if (after == null && all.stream().anyMatch(Path::hasWildcard)) {
+            rewrite(path);
             deletes.add(new Operation.Delete(target, path));
         } else {
             all.forEach(entry -> node(schema, entry, old.get(entry), now.get(entry)));
         }
+    }
+
+    private void rewrite(Path list) {
+        if (live.hides(list)) {
+            throw new FileException(
+                    target + "/" + Layout.file(root, list),
+                    0,
+                    "this change replaces all of " + list
+                            + ", of which you may not read everything; it needs somebody who may");
+        }
+        rewritten.add(list);
     }
 
     private void members(SchemaNode schema, Path path, @Nullable JsonNode before, @Nullable JsonNode after) {
@@ -151,6 +194,9 @@ public final class Operations {
                 JsonNode notes = Merge.member(after, "@" + name);
                 boolean sameNotes = Values.same(notes, Merge.member(before, "@" + name));
                 if (now != null && (notes != null || !sameNotes)) {
+                    if (!sameNotes && Values.same(old, now)) {
+                        rewritten.add(path.child(name));
+                    }
                     annotated(path, name, now, notes, sameNotes && Values.same(old, now));
                 } else if (!child.isKey()) {
                     node(child, path.child(name), old, now);

@@ -21,47 +21,58 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of one target in a folder or a commit. They are read when they are asked for. */
 public final class TargetFiles {
     private final TargetId target;
     private final SchemaNode root;
+    private final TargetFolder folder;
     private final Map<String, FileText> files;
     private final SealingKeys keys;
     private final Map<String, SchemaNode> lists = new HashMap<>();
+    private @Nullable Map<String, FileException.Fault> namesakes;
 
-    /** @param files by their names below the target's folder */
-    public TargetFiles(TargetId target, SchemaNode root, Map<String, FileText> files, SealingKeys keys) {
+    public TargetFiles(TargetId target, SchemaNode root, TargetFolder folder, SealingKeys keys) {
         this.target = target;
         this.root = root;
-        this.files = files;
+        this.folder = folder;
+        this.files = folder.files();
         this.keys = keys;
         Layout.lists(root).forEach(list -> lists.put(Layout.folder(list), list));
     }
 
-    /** The files by their targets. Hidden files, other files than YAML and JSON, and folders that are no target's name are left out. */
-    public static SortedMap<TargetId, Map<String, FileText>> byTarget(Map<String, FileText> all) {
-        Map<String, Map<String, FileText>> folders = new HashMap<>();
-        all.forEach((path, text) -> {
-            int slash = path.indexOf('/');
-            if (slash > 0
-                    && !path.contains("/.")
-                    && (path.endsWith(Layout.SUFFIX) || path.endsWith(".yml") || path.endsWith(".json"))) {
-                folders.computeIfAbsent(path.substring(0, slash), _ -> new HashMap<>())
-                        .put(path.substring(slash + 1), text);
-            }
-        });
-        SortedMap<TargetId, Map<String, FileText>> targets = new TreeMap<>();
-        folders.forEach((name, files) -> {
-            if (name.matches("[a-z0-9][a-z0-9.-]{0,62}")) {
-                targets.put(new TargetId(name), files);
-            }
-        });
-        return targets;
+    /** What may be configuration and is not read. While there is any, a missing file is no evidence that its entry is gone. */
+    public List<FileException.Fault> unread() {
+        return Stream.concat(folder.links(lists.keySet()).stream(), folder.misnamed(lists.keySet()).stream())
+                .toList();
+    }
+
+    /** For whoever reads: throws a {@link FileException} with what is {@link #unread}. */
+    public void requireComplete() {
+        requireNone(unread());
+    }
+
+    /** For whoever writes: throws a {@link FileException} with the links and submodules that are in the way. */
+    public void requireNoLinks() {
+        requireNone(folder.links(lists.keySet()));
+    }
+
+    private static void requireNone(List<FileException.Fault> faults) {
+        if (!faults.isEmpty()) {
+            throw new FileException(faults);
+        }
+    }
+
+    /** Whether the files are known to configure nothing. */
+    public boolean isEmpty() {
+        if (!Set.of(Layout.REST).containsAll(names())) {
+            return false;
+        }
+        ParsedFile rest = readIfValid(Layout.REST);
+        return rest != null && rest.content().isEmpty();
     }
 
     public Set<String> names() {
@@ -85,11 +96,14 @@ public final class TargetFiles {
     /**
      * One file; null if there is none. {@value Layout#REST} is always there.
      *
-     * @throws FileException if it cannot be read, or has another entry than its name says
+     * @throws FileException if it cannot be read, has another entry than its name says, or was only renamed to what is ignored
      */
     public @Nullable ParsedFile read(String name) {
         FileText file = files.get(name);
         boolean isRest = name.equals(Layout.REST);
+        if (file == null) {
+            requireGone(name);
+        }
         if (file == null && !isRest) {
             return null;
         }
@@ -102,8 +116,7 @@ public final class TargetFiles {
                             + lists.keySet().stream().sorted().limit(20).toList());
         }
         try {
-            ParsedFile parsed = new FileParser(target, keys)
-                    .parse(schema, file == null ? "{}" : file.text().get());
+            ParsedFile parsed = new FileParser(target, keys).parse(schema, text(file));
             if (isRest) {
                 addContainers(root, parsed.content());
             } else if (!Layout.file(root, parsed.top()).equals(name)) {
@@ -114,6 +127,17 @@ public final class TargetFiles {
         } catch (DocumentException e) {
             throw new FileException(target + "/" + name, e.line(), e.reason());
         }
+    }
+
+    private static String text(@Nullable FileText file) {
+        return file == null ? "{}" : file.text().get();
+    }
+
+    private void requireGone(String name) {
+        if (namesakes == null) {
+            namesakes = folder.namesakes();
+        }
+        requireNone(Stream.ofNullable(namesakes.get(name)).toList());
     }
 
     /** The same, but null for a file that cannot be read. */
@@ -135,12 +159,12 @@ public final class TargetFiles {
     private void addContainers(SchemaNode schema, ObjectNode content) {
         for (SchemaNode child : schema.children()) {
             if (child.kind() == Kind.CONTAINER && Layout.lists(child).findAny().isPresent()) {
-                String folder = Layout.folder(child);
+                String below = Layout.folder(child);
                 ObjectNode inner =
                         content.get(Values.name(child)) instanceof ObjectNode given ? given : Values.object();
                 addContainers(child, inner);
                 if (!inner.isEmpty()
-                        || (child.presence() && names().stream().anyMatch(name -> name.startsWith(folder)))) {
+                        || (child.presence() && names().stream().anyMatch(name -> name.startsWith(below)))) {
                     content.set(Values.name(child), inner);
                 }
             }

@@ -22,10 +22,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the leaves of latching policies, and the values that are observed for them. Thread-safe. */
 public record Observer(Targets targets) {
+    private static final Set<String> CONNECTED = Set.of("online", "connected");
+
     /** The leaves of a policy that a target has which it {@link #fits}, also by default. */
     public List<Instance> leaves(LatchPolicy policy, TargetView view) {
         return new VisibleTarget(view, Visibility.ALL)
@@ -80,6 +85,33 @@ public record Observer(Targets targets) {
                 Content.ALL);
     }
 
+    /**
+     * Whether an {@link #observed} value that is missing has been seen to be gone. State is only unknown while its backend reports nothing,
+     * or while a leaf {@code connection} beside or above it says that the system is away.
+     */
+    public boolean isSeenToBeGone(LatchPolicy policy, TargetId target, Path leaf) {
+        LatchPolicy.Observed observed = policy.observed();
+        if (observed == null) {
+            return true;
+        }
+        TargetId source = Objects.requireNonNullElse(observed.target(), target);
+        TargetView view = targets.require(source);
+        SchemaNode root = view.model().root();
+        Path path = filled(root, observed.place().path(), openKeys(policy, target, leaf));
+        if (root.descendant(path).orElseThrow().config()) {
+            return true;
+        }
+        return (source.equals(TargetId.SYSTEM) || targets.isReported(source))
+                && Stream.iterate(path, node -> !node.isRoot(), Path::parent)
+                        .map(node -> node.parent().child("connection"))
+                        .filter(node -> root.descendant(node)
+                                .filter(schema -> schema.kind() == Kind.LEAF && !schema.config())
+                                .isPresent())
+                        .allMatch(node -> text(view, node, Content.STATE)
+                                .filter(CONNECTED::contains)
+                                .isPresent());
+    }
+
     private Iterator<String> openKeys(LatchPolicy policy, TargetId target, Path leaf) {
         List<String> values = new ArrayList<>();
         SchemaNode schema = targets.require(target).model().root();
@@ -113,13 +145,18 @@ public record Observer(Targets targets) {
     }
 
     private static @Nullable BigDecimal read(TargetView view, Path leaf, Content content) {
+        return text(view, leaf, content)
+                .map(text -> LatchPolicy.number(TextNode.valueOf(text)))
+                .orElse(null);
+    }
+
+    private static Optional<String> text(TargetView view, Path leaf, Content content) {
         return new VisibleTarget(view, Visibility.ALL)
                 .find(leaf, content, true).stream()
                         .findFirst()
-                        .map(match -> LatchPolicy.number(TextNode.valueOf(match.instance()
+                        .map(match -> match.instance()
                                 .schema()
                                 .type()
-                                .canonical(match.node().body()))))
-                        .orElse(null);
+                                .canonical(match.node().body()));
     }
 }

@@ -3,12 +3,12 @@ package dev.trimtab.app.gitops.plan;
 import dev.trimtab.app.gitops.authority.Authorities;
 import dev.trimtab.app.gitops.authority.Authority;
 import dev.trimtab.app.gitops.files.FileException;
-import dev.trimtab.app.gitops.files.FileText;
 import dev.trimtab.app.gitops.files.LiveFiles;
 import dev.trimtab.app.gitops.files.Merge;
 import dev.trimtab.app.gitops.files.Operations;
 import dev.trimtab.app.gitops.files.SealingKeys;
 import dev.trimtab.app.gitops.files.TargetFiles;
+import dev.trimtab.app.gitops.files.TargetFolder;
 import dev.trimtab.app.gitops.latch.Observer;
 import dev.trimtab.app.gitops.settings.LatchPolicy;
 import dev.trimtab.core.authz.Action;
@@ -25,8 +25,11 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.math.BigDecimal;
@@ -34,8 +37,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares files with the configuration, as somebody may see it. Thread-safe. */
@@ -46,44 +49,50 @@ public record Planner(
         Authorities authorities,
         Observer observer,
         SealingKeys keys) {
+    /** The same with other sealing keys. */
+    public Planner with(SealingKeys others) {
+        return new Planner(transactions, reads, visible, authorities, observer, others);
+    }
+
     /**
      * Makes a plan for the targets that have files. It is not validated yet.
      *
      * @param prunes whether what the files lack is removed
      * @throws FileException with the files that cannot be read
      */
-    public Plan plan(Principal principal, Map<String, FileText> files, boolean prunes) {
-        SortedMap<TargetId, Map<String, FileText>> folders = TargetFiles.byTarget(files);
-        if (folders.isEmpty()) {
-            throw new Failure.Malformed(
-                            Path.ROOT,
-                            "there are no files of a target: expected a folder for each, as export writes them")
-                    .asException();
-        }
-        var plan = new Plan(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new TreeMap<>());
-        Map<String, FileText> system = folders.remove(TargetId.SYSTEM);
-        if (system != null) {
+    public Plan plan(Principal principal, Map<TargetId, TargetFolder> folders, boolean prunes) {
+        Plan plan = Plan.empty();
+        TargetFolder system = folders.get(TargetId.SYSTEM);
+        if (system != null
+                && (system.hasFiles()
+                        || reads.find(principal, Action.READ, TargetId.SYSTEM).isPresent())) {
             add(reads.read(principal, Action.READ, TargetId.SYSTEM), system, prunes, plan);
         }
         Map<TargetId, Optional<TargetSnapshot>> changed = afterSystem(principal, plan);
         List<FileException.Fault> faults = new ArrayList<>();
-        folders.forEach((target, its) -> {
+        folders.forEach((target, folder) -> {
+            Optional<VisibleTarget> live = changed.containsKey(target)
+                    ? changed.get(target).flatMap(snapshot -> reads.with(principal, snapshot))
+                    : reads.find(principal, Action.READ, target);
             try {
-                Optional<VisibleTarget> live = changed.containsKey(target)
-                        ? changed.get(target).flatMap(snapshot -> reads.with(principal, snapshot))
-                        : reads.find(principal, Action.READ, target);
-                add(
-                        live.orElseThrow(() -> new FileException(
-                                target.value(), 0, "there is no such target, and no file in system adds it")),
-                        its,
-                        prunes,
-                        plan);
+                if (live.isPresent() && !target.equals(TargetId.SYSTEM)) {
+                    add(live.get(), folder, prunes, plan);
+                } else if (live.isEmpty() && folder.hasFiles()) {
+                    throw new FileException(
+                            target.value(), 0, "there is no such target, and no file in system adds it");
+                }
             } catch (FileException e) {
                 faults.addAll(e.faults());
             }
         });
         if (!faults.isEmpty()) {
             throw new FileException(faults);
+        }
+        if (plan.files().isEmpty()) {
+            throw new Failure.Malformed(
+                            Path.ROOT,
+                            "there are no files of a target: expected a folder for each, as export writes them")
+                    .asException();
         }
         plan.revisions()
                 .keySet()
@@ -92,7 +101,7 @@ public record Planner(
     }
 
     /** The targets that the plan's change of {@code system} adds, migrates or removes. */
-    private Map<TargetId, Optional<TargetSnapshot>> afterSystem(Principal principal, Plan plan) {
+    public Map<TargetId, Optional<TargetSnapshot>> afterSystem(Principal principal, Plan plan) {
         if (plan.operations().isEmpty()) {
             return Map.of();
         }
@@ -106,17 +115,31 @@ public record Planner(
         return preview.targets();
     }
 
-    private void add(VisibleTarget target, Map<String, FileText> texts, boolean prunes, Plan plan) {
+    private void add(VisibleTarget target, TargetFolder folder, boolean prunes, Plan plan) {
         var live = new LiveFiles(target);
-        var files = new TargetFiles(live.target(), live.root(), texts, keys);
+        var files = new TargetFiles(live.target(), live.root(), folder, keys);
+        if (!folder.hasFiles()) {
+            files.requireComplete();
+            return;
+        }
         Authority authority = authorities.of(live.target());
-        List<Operation> operations = Operations.of(live, null, files, true, new Merge(place -> {
+        var merge = new Merge(place -> {
             if (place.theirs() == null && !prunes) {
-                plan.kept().add(new Failure.FailedPrecondition.Place(live.target(), place.path()));
+                plan.notes().kept().add(new Place(live.target(), place.path()));
                 return Merge.Choice.OURS;
             }
+            if (place.ours() != null && place.theirs() != null && live.isSecret(place.path())) {
+                plan.notes().secrets().add(new Place(live.target(), place.path()));
+            }
             return isInsideItsStep(authority, live.target(), place) ? Merge.Choice.OURS : Merge.Choice.THEIRS;
-        }));
+        });
+        List<Operation> operations =
+                Operations.of(live, null, files, true, merge).all();
+        operations.stream()
+                .map(Operation::path)
+                .distinct()
+                .filter(live::hides)
+                .forEach(path -> plan.notes().unseen().add(new Place(live.target(), path)));
         plan.files().put(live.target(), files);
         plan.operations().addAll(operations);
         if (!operations.isEmpty()) {
@@ -138,23 +161,33 @@ public record Planner(
         }
     }
 
-    /** What a plan would change, without the values of secrets: a plan is saved and passed around. */
-    public SortedMap<TargetId, TargetChange> changes(Principal principal, Plan plan) {
-        SortedMap<TargetId, TargetChange> changes = new TreeMap<>();
-        if (!plan.operations().isEmpty()) {
-            var planning =
-                    new Principal(principal.subject(), principal.groups(), Authority.OF_PLAN, principal.origin());
-            try {
-                transactions
-                        .commit(new Command(planning, plan.operations(), "", "", plan.revisions(), true))
-                        .targets()
-                        .forEach((target, change) ->
-                                changes.put(target, visible.of(change, principal, target, Planner::withoutSecrets)));
-            } catch (MistakesException e) {
-                throw refusal(plan, e);
-            }
+    /** What a plan would change, as a dry run tells it to its maker. */
+    public Map<TargetId, TargetChange> dryRun(Principal principal, Plan plan) {
+        if (plan.operations().isEmpty()) {
+            return Map.of();
         }
-        return changes;
+        var planning = new Principal(principal.subject(), principal.groups(), Authority.OF_PLAN, principal.origin());
+        try {
+            return transactions
+                    .commit(new Command(planning, plan.operations(), "", "", plan.revisions(), true))
+                    .targets();
+        } catch (MistakesException e) {
+            throw refusal(plan, e);
+        }
+    }
+
+    /**
+     * A target's part of the {@link #dryRun} without the values of secrets: a plan is saved and passed around. Masked, a changed secret looks
+     * like an unchanged one, so each gets an edit of its own.
+     */
+    public TargetChange shown(Principal principal, Plan plan, TargetId target, TargetChange change) {
+        TargetChange masked = visible.of(change, principal, target, Planner::withoutSecrets);
+        List<Edit> edits = new ArrayList<>(masked.edits());
+        Set<Path> listed = edits.stream().map(Edit::path).collect(Collectors.toSet());
+        plan.notes().secrets().stream()
+                .filter(secret -> secret.target().equals(target) && !listed.contains(secret.path()))
+                .forEach(secret -> edits.add(new Edit.Put(secret.path(), Mask.JSON, Mask.JSON)));
+        return new TargetChange(masked.model(), masked.revision(), edits, masked.migrated());
     }
 
     private static Visibility withoutSecrets(Visibility seen) {

@@ -12,7 +12,9 @@ import dev.trimtab.app.gitops.files.Merge;
 import dev.trimtab.app.gitops.files.ParsedFile;
 import dev.trimtab.app.gitops.files.SealingKeys;
 import dev.trimtab.app.gitops.files.TargetFiles;
+import dev.trimtab.app.gitops.files.TargetFolder;
 import dev.trimtab.app.gitops.files.Values;
+import dev.trimtab.document.ConfigFiles;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Encodings;
 import dev.trimtab.engine.failure.Failure;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The files of one commit, and edits that become commits on top of it. Not thread-safe. */
@@ -35,7 +38,7 @@ final class Checkout {
     private final Remote remote;
     private final SealingKeys keys;
     private final Map<String, FileText> all = new HashMap<>();
-    private final SortedMap<TargetId, Map<String, FileText>> folders;
+    private final SortedMap<TargetId, TargetFolder> folders;
     private final Map<String, Optional<String>> edits = new TreeMap<>();
     private String commit;
 
@@ -45,9 +48,17 @@ final class Checkout {
         this.keys = keys;
         this.commit = commit;
         if (!commit.isEmpty()) {
-            remote.files(commit).forEach((path, id) -> all.put(path, new FileText(id, () -> text(id))));
+            remote.entries(commit).forEach((path, entry) -> all.put(path, file(entry)));
         }
-        folders = TargetFiles.byTarget(all);
+        folders = TargetFolder.byTarget(all);
+    }
+
+    private FileText file(Remote.Entry entry) {
+        return switch (entry.kind()) {
+            case FILE -> new FileText(entry.id(), () -> text(entry.id()));
+            case LINK -> FileText.of(ConfigFiles.Special.LINK);
+            case SUBMODULE -> FileText.of(ConfigFiles.Special.SUBMODULE);
+        };
     }
 
     /** The same files, to be edited apart from these. */
@@ -55,7 +66,7 @@ final class Checkout {
         var copy = new Checkout(remote, keys, "");
         copy.commit = commit;
         copy.all.putAll(all);
-        folders.forEach((target, files) -> copy.folders.put(target, new HashMap<>(files)));
+        folders.forEach((target, folder) -> copy.folders.put(target, folder.copy(target)));
         return copy;
     }
 
@@ -79,22 +90,28 @@ final class Checkout {
 
     /** The targets that have files. */
     Set<TargetId> targets() {
-        return folders.keySet();
+        return folders.keySet().stream().filter(this::hasFiles).collect(Collectors.toSet());
+    }
+
+    boolean hasFiles(TargetId target) {
+        return folder(target).hasFiles();
+    }
+
+    TargetFolder folder(TargetId target) {
+        return Objects.requireNonNullElseGet(folders.get(target), () -> TargetFolder.missing(target, all));
     }
 
     TargetFiles files(TargetId target, SchemaNode root) {
-        return new TargetFiles(target, root, folders.getOrDefault(target, Map.of()), keys);
+        return new TargetFiles(target, root, folder(target), keys);
     }
 
     /** Sets or, with null, deletes a file of a target. */
     void put(TargetId target, String name, @Nullable String text) {
         put(target + "/" + name, text);
         FileText file = all.get(target + "/" + name);
-        Map<String, FileText> folder = folders.computeIfAbsent(target, _ -> new HashMap<>());
-        folder.compute(name, (_, _) -> file);
-        if (folder.isEmpty()) {
-            folders.remove(target);
-        }
+        folders.computeIfAbsent(target, _ -> TargetFolder.missing(target, all))
+                .files()
+                .compute(name, (_, _) -> file);
     }
 
     void put(String path, @Nullable String text) {
@@ -106,7 +123,7 @@ final class Checkout {
     }
 
     void remove(TargetId target) {
-        List.copyOf(folders.getOrDefault(target, Map.of()).keySet()).forEach(name -> put(target, name, null));
+        List.copyOf(folder(target).files().keySet()).forEach(name -> put(target, name, null));
     }
 
     /**
@@ -154,8 +171,7 @@ final class Checkout {
             String id = file.id();
             var stored = new FileText(id, () -> text(id));
             all.put(path, stored);
-            Objects.requireNonNull(folders.get(new TargetId(path.substring(0, slash))))
-                    .put(path.substring(slash + 1), stored);
+            folder(new TargetId(path.substring(0, slash))).files().put(path.substring(slash + 1), stored);
         }
     }
 }

@@ -22,10 +22,12 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetLockedException;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ import java.util.stream.Stream;
 final class CommitImport {
     private static final int COMMENT_MAX = 1000;
     private static final int NAME_MAX = 100;
+    private static final int CONFLICTS_MAX = 20;
 
     private final Services services;
     private final RepositorySettings repository;
@@ -58,6 +61,11 @@ final class CommitImport {
     private final Map<TargetId, List<FileException.Fault>> faults = new TreeMap<>();
     private final Set<String> notApplied = new TreeSet<>();
     private final Map<TargetId, Set<Path>> contested = new HashMap<>();
+    private final Set<TargetId> unrestored;
+    /** What the commit's change of {@code system} makes of the targets. */
+    private Map<TargetId, Optional<TargetSnapshot>> changed = Map.of();
+
+    private int conflicts;
 
     /** @param isWhole whether all files are compared, and not only those that the commit changes */
     CommitImport(
@@ -73,6 +81,7 @@ final class CommitImport {
         this.before = before;
         this.checkout = checkout;
         this.isWhole = isWhole;
+        unrestored = services.unrestored().all().keySet();
     }
 
     List<FileException.Fault> faults() {
@@ -111,21 +120,19 @@ final class CommitImport {
             Position after = after(plan);
             if (plan.operations().isEmpty()) {
                 after.save(services.store(), repository.name());
+                restored(plan);
                 return after;
             }
             try {
                 services.transactions()
                         .commit(new Command(
-                                principal,
-                                plan.operations(),
-                                comment,
-                                "",
-                                Map.of(),
-                                false,
-                                after.changes(services.store(), repository.name())));
+                                principal, plan.operations(), comment, "", Map.of(), false, records(plan, after)));
+                restored(plan);
                 return after;
             } catch (MistakesException e) {
-                refused(plan, e.mistakes());
+                if (!isOvertaken(e.mistakes())) {
+                    refused(plan, e.mistakes());
+                }
             } catch (TargetLockedException e) {
                 leaveOut(plan, List.of(e.target()), e.failure());
             } catch (FailureException e) {
@@ -146,6 +153,41 @@ final class CommitImport {
                 fault(largest, e.failure().message());
             }
         }
+    }
+
+    /** Whether somebody has changed what the plan rewrites, so that it is made again. */
+    private boolean isOvertaken(List<Mistake> mistakes) {
+        return mistakes.stream().anyMatch(mistake -> mistake.failure() instanceof Failure.Conflict)
+                && ++conflicts < CONFLICTS_MAX;
+    }
+
+    private boolean isApplied(Plan plan, TargetId target) {
+        return plan.files().containsKey(target) && !faults.containsKey(target);
+    }
+
+    /** The position, and a mark for each target that the commit adds without the files that a repository may have for it. */
+    private List<RecordChange> records(Plan plan, Position after) {
+        List<RecordChange> records = new ArrayList<>(after.changes(services.store(), repository.name()));
+        changed.getOrDefault(TargetId.SYSTEM, Optional.empty()).ifPresent(system -> {
+            Repositories repositories = services.authorities().repositories(system.root());
+            changed.keySet().stream()
+                    .filter(target -> services.targets().find(target).isEmpty() && !isApplied(plan, target))
+                    .filter(target -> repositories
+                            .of(target)
+                            .filter(one -> one.follow() != null || one.writesBack())
+                            .isPresent())
+                    .forEach(target -> records.add(services.unrestored().marking(target, UnreadTargets.NOT_READ_YET)));
+        });
+        return records;
+    }
+
+    private void restored(Plan plan) {
+        unrestored.stream().filter(target -> isApplied(plan, target)).forEach(services.unrestored()::restored);
+    }
+
+    /** The commit that a target has got last; empty if it has got none, whatever an earlier target of its name had. */
+    private String baseOf(TargetId target) {
+        return unrestored.contains(target) || services.targets().find(target).isEmpty() ? "" : before.base(target);
     }
 
     /** They are tried again at each poll. A target that is only removed has no operation of its own. */
@@ -192,12 +234,12 @@ final class CommitImport {
     }
 
     private Plan plan(Principal principal) throws BackendException {
-        var plan = new Plan(new ArrayList<>(), Map.of(), List.of(), new TreeMap<>());
+        Plan plan = Plan.empty();
         Set<TargetId> targets = new TreeSet<>(services.targetsOf(repository));
         checkout.targets().stream()
                 .filter(target -> services.isIn(repository, target))
                 .forEach(targets::add);
-        Map<TargetId, Optional<TargetSnapshot>> changed = Map.of();
+        changed = Map.of();
         if (targets.remove(TargetId.SYSTEM)) {
             add(TargetId.SYSTEM, services.targets().find(TargetId.SYSTEM).map(TargetView::snapshot), plan);
         }
@@ -208,6 +250,8 @@ final class CommitImport {
                     .toList();
             if (mistakes.isEmpty()) {
                 changed = preview.targets();
+            } else if (isOvertaken(mistakes)) {
+                return plan(principal);
             } else {
                 refused(plan, mistakes);
                 plan.operations().clear();
@@ -223,7 +267,7 @@ final class CommitImport {
     }
 
     private void add(TargetId target, Optional<TargetSnapshot> snapshot, Plan plan) throws BackendException {
-        boolean hasFiles = checkout.targets().contains(target);
+        boolean hasFiles = checkout.hasFiles(target);
         if (faults.containsKey(target) || (snapshot.isEmpty() && !hasFiles)) {
             return;
         }
@@ -232,7 +276,13 @@ final class CommitImport {
             return;
         }
         var live = LiveFiles.of(snapshot.get());
-        String baseCommit = before.base(target);
+        String baseCommit = baseOf(target);
+        TargetFiles files = checkout.files(target, live.root());
+        List<FileException.Fault> unread = files.unread();
+        if (!unread.isEmpty()) {
+            faults.put(target, unread);
+            return;
+        }
         if (!hasFiles) {
             if (!baseCommit.isEmpty() || !(repository.writesBack() || live.isEmpty())) {
                 fault(
@@ -242,7 +292,6 @@ final class CommitImport {
             }
             return;
         }
-        TargetFiles files = checkout.files(target, live.root());
         String own =
                 target.equals(TargetId.SYSTEM) ? Layout.file(live.root(), Repositories.entry(repository.name())) : "";
         if (!own.isEmpty()
@@ -257,13 +306,10 @@ final class CommitImport {
         try {
             Authority authority = services.authorities().of(target);
             boolean isBehind = before.behind.containsKey(target.value());
-            plan.operations()
-                    .addAll(Operations.of(
-                            live,
-                            base,
-                            files,
-                            isWhole || isBehind,
-                            new Merge(place -> choice(live, authority, place, base == null))));
+            var merge = new Merge(place -> choice(live, authority, place, base == null));
+            Operations operations = Operations.of(live, base, files, isWhole || isBehind, merge);
+            plan.operations().addAll(operations.conditions());
+            plan.operations().addAll(operations.all());
         } catch (FileException e) {
             faults.put(target, e.faults());
         }
@@ -280,6 +326,14 @@ final class CommitImport {
     private Merge.Choice choice(LiveFiles live, Authority authority, Merge.Place place, boolean isFirst) {
         Path path = place.path();
         if (authority.isLocked(path)) {
+            if (isFirst && place.theirs() == null && live.isSecret(path)) {
+                // No commit has removed it: the files may come from something that leaves secrets out.
+                throw new FileException(
+                        live.target() + "/" + Layout.file(live.root(), path),
+                        0,
+                        "it lacks the secret " + path + ", which the target has. Export the target, or write "
+                                + Mask.TEXT + " as its value; a later commit can delete it");
+            }
             return Merge.Choice.THEIRS;
         }
         if (isFirst) {

@@ -14,7 +14,7 @@ final class Follower {
     /** Begins the subject of each transaction that comes from Git. */
     static final String AUTHOR = "git:";
 
-    private static final int SHOWN_MAX = 100;
+    static final int SHOWN_MAX = 100;
 
     private final Services services;
     private final RepositorySettings repository;
@@ -71,7 +71,9 @@ final class Follower {
         for (String commit : commits) {
             position = apply(position, commit, true);
         }
-        return commits.isEmpty() && (comparesAll || (retries && !position.behind.isEmpty()))
+        boolean isWaitedFor = !position.behind.isEmpty()
+                || !new UnreadTargets(services, repository).all().isEmpty();
+        return commits.isEmpty() && (comparesAll || (retries && isWaitedFor))
                 ? apply(position, head, !position.behind.isEmpty())
                 : position;
     }

@@ -69,6 +69,9 @@ final class Latcher {
         /** The id of the file that {@link #latched} is from. */
         private @Nullable String file;
 
+        /** Stays true after the value is lost, until that loss has been dealt with. */
+        private boolean wasObserved;
+
         private boolean hasPlaceInGit;
         private Latch.@Nullable Due due;
         private String proposal = "";
@@ -112,6 +115,7 @@ final class Latcher {
         Map<String, Leaf> found = new LinkedHashMap<>();
         problem = "";
         for (LatchPolicy policy : repository.latches()) {
+            Set<TargetId> unrestored = services.unrestored().all().keySet();
             List<TargetView> views = services.targetsOf(repository).stream()
                     .filter(policy::isFor)
                     .flatMap(target -> services.targets().find(target).stream())
@@ -121,7 +125,9 @@ final class Latcher {
                 problem = "the policy " + policy.name() + " names no leaf that one of its targets can latch";
             }
             try {
-                views.forEach(view -> sample(policy, view, position, checkout, found));
+                views.stream()
+                        .filter(view -> !unrestored.contains(view.snapshot().target()))
+                        .forEach(view -> sample(policy, view, position, checkout, found));
             } catch (FailureException e) {
                 problem = "the policy " + policy.name() + " cannot be used: "
                         + e.failure().message();
@@ -168,7 +174,13 @@ final class Latcher {
 
     private void observe(Leaf leaf, Position position) {
         BigDecimal value = observer.observed(leaf.policy, leaf.target, leaf.at.path());
-        if (value == null && leaf.observed != null) {
+        leaf.observed = value;
+        if (value == null && leaf.wasObserved) {
+            if (restoresWhenLost(leaf) && !observer.isSeenToBeGone(leaf.policy, leaf.target, leaf.at.path())) {
+                leaf.due = null;
+                leaf.latch.lost();
+                return; // whether the value is gone shows when the backend is back
+            }
             try {
                 restore(leaf);
             } catch (TargetLockedException _) {
@@ -176,7 +188,7 @@ final class Latcher {
                 return; // the next round tries again
             }
         }
-        leaf.observed = value;
+        leaf.wasObserved = value != null;
         leaf.due = null;
         if (value == null
                 || !leaf.hasPlaceInGit
@@ -222,9 +234,13 @@ final class Latcher {
         leaf.alert = reason;
     }
 
-    private void restore(Leaf leaf) {
+    private static boolean restoresWhenLost(Leaf leaf) {
         LatchPolicy.Observed observed = leaf.policy.observed();
-        if (observed != null && observed.restoresWhenLost() && leaf.latched != null) {
+        return observed != null && observed.restoresWhenLost();
+    }
+
+    private void restore(Leaf leaf) {
+        if (restoresWhenLost(leaf) && leaf.latched != null) {
             write(leaf, leaf.latched, false);
         }
     }

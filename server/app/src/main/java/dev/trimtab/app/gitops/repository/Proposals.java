@@ -50,6 +50,7 @@ final class Proposals {
             var live = LiveFiles.of(after.get());
             LiveFiles before = Optional.ofNullable(present.get(target))
                     .filter(one -> one.model().equals(after.get().model()))
+                    .filter(_ -> checkout.hasFiles(target)) // or its merge would delete all that it does not change
                     .map(LiveFiles::of)
                     .orElse(null);
             Set<Path> tops = new HashSet<>(live.files().values());
@@ -58,6 +59,7 @@ final class Proposals {
                 tops.removeIf(top -> Values.same(before.read(top), live.read(top)));
             }
             TargetFiles files = checkout.files(target, live.root());
+            files.requireNoLinks();
             tops.forEach(top -> checkout.merge(files, live, before, top, merge, false));
         });
         String comment = command.comment().isBlank()

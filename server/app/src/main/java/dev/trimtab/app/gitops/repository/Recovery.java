@@ -2,21 +2,22 @@ package dev.trimtab.app.gitops.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.git.GitSettings;
-import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.app.gitops.authority.Authority;
+import dev.trimtab.app.gitops.files.FileException;
 import dev.trimtab.app.gitops.files.LiveFiles;
+import dev.trimtab.app.gitops.files.SealingKeys;
 import dev.trimtab.app.gitops.plan.Plan;
 import dev.trimtab.app.gitops.plan.Planner;
+import dev.trimtab.app.gitops.settings.Owner;
 import dev.trimtab.app.gitops.settings.Repositories;
 import dev.trimtab.app.gitops.settings.RepositorySettings;
+import dev.trimtab.app.policy.RestoredBindings;
 import dev.trimtab.app.rollout.Resumption;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
@@ -25,29 +26,61 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
-import org.eclipse.jgit.util.FileUtils;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Restores a deployment from a repository into an empty server, in one transaction. Thread-safe. */
-public record Recovery(Services services, Planner planner) {
+/**
+ * Restores a deployment into an empty server, from a repository and from all others that its {@code system} names. It is one transaction,
+ * which also stores the sealing keys. Thread-safe. Source: docs/adr/0085.
+ */
+public record Recovery(Services services, Planner planner, RestoredBindings bindings) {
+    /**
+     * What to restore.
+     *
+     * @param accounts the names of the accounts that the server has
+     * @param strangers those of them that must get no restored binding
+     */
+    public record Request(GitSettings git, List<Sealed.Key> keys, Set<String> accounts, Set<String> strangers) {}
+
     /**
      * What was restored.
      *
      * @param rollouts a sentence for each rollout that was under way
+     * @param unrestored the targets that did not get their configuration, each with the reason
+     * @param notInGit a sentence for each kind of thing that does not come back
      */
-    public record Result(String commit, CommitResult transaction, List<String> rollouts) {}
+    public record Result(
+            String commit,
+            CommitResult transaction,
+            List<String> rollouts,
+            SortedMap<TargetId, String> unrestored,
+            List<String> notInGit) {}
 
     /**
-     * Restores the newest commit of a branch.
+     * Restores the newest commit of each branch.
      *
-     * @throws FileException with what is wrong in its files; nothing is restored then
+     * @throws FileException with what is wrong in the files of the given repository; nothing is changed then
      */
-    public Result run(Principal principal, GitSettings git, List<Sealed.Key> keys) {
+    public Result run(Principal principal, Request request) {
+        requireEmpty();
+        SealingKeys keys = services.keys().with(request.keys());
+        try (var sources = new RecoverySources(services, keys)) {
+            RecoverySources.Read given = sources.read(request.git(), List.of());
+            return restore(
+                    principal, request, keys, given.checkout(), new RecoveredFiles(sources, request.git(), given));
+        } catch (BackendException e) {
+            throw new Failure.FailedPrecondition(String.valueOf(e.getMessage())).asException();
+        }
+    }
+
+    private void requireEmpty() {
         services.targets().requireLoaded(_ -> true);
         for (TargetView view : services.targets().all()) {
             TargetId target = view.snapshot().target();
@@ -58,46 +91,110 @@ public record Recovery(Services services, Planner planner) {
                         .asException();
             }
         }
-        keys.reversed().forEach(services.keys()::add);
-        java.nio.file.Path clone = services.clones().resolve("recovery-" + UUID.randomUUID());
-        try (Remote remote = services.open(git, git.credentials(), clone)) {
-            String head = remote.fetch()
-                    .orElseThrow(() -> new BackendRefusedException("the repository has no branch " + git.branch()));
-            return restore(principal, git, new Checkout(remote, services.keys(), head));
-        } catch (BackendException e) {
-            throw new Failure.FailedPrecondition(String.valueOf(e.getMessage())).asException();
-        } finally {
-            delete(clone);
+    }
+
+    private Result restore(
+            Principal principal, Request request, SealingKeys keys, Checkout given, RecoveredFiles files) {
+        var restorer = new Principal(principal.subject(), principal.groups(), Authority.OF_GIT, principal.origin());
+        SortedMap<TargetId, TargetSnapshot> targets = afterSystem(restorer, planner.with(keys), given);
+        TargetSnapshot system = Objects.requireNonNull(targets.remove(TargetId.SYSTEM));
+        Repositories repositories = services.authorities().repositories(system.root());
+        targets.keySet().stream()
+                .filter(target -> services.targets().find(target).isEmpty()
+                        || repositories.of(target).isPresent())
+                .forEach(target -> files.add(target, repositories));
+        bindings.refuseHeirs(system, request.strangers());
+        Set<String> orphans = new TreeSet<>(RestoredBindings.users(system).keySet());
+        orphans.removeAll(request.accounts());
+        List<RecordChange> records = new ArrayList<>(keys.changes());
+        records.add(bindings.recording(orphans));
+        String comment = "Recover from " + request.git().repository() + "\n\nCommit: " + given.commit();
+        while (true) {
+            try {
+                Plan plan = withRollouts(planner.with(keys).plan(restorer, files.folders(), false), files.rollouts());
+                List<RecordChange> all = new ArrayList<>(records);
+                all.addAll(positions(repositories, files));
+                files.unrestored()
+                        .forEach((target, reason) ->
+                                all.add(services.unrestored().marking(target, reason)));
+                CommitResult result = commit(restorer, plan, comment, all);
+                return new Result(
+                        given.commit(),
+                        result,
+                        goOn(principal, files),
+                        files.unrestored(),
+                        notInGit(orphans, repositories));
+            } catch (FileException e) {
+                if (!files.leaveOut(e.faults())) {
+                    throw e;
+                }
+            }
         }
     }
 
-    private Result restore(Principal principal, GitSettings git, Checkout checkout) {
-        var restorer = new Principal(principal.subject(), principal.groups(), Authority.OF_GIT, principal.origin());
-        Plan files = planner.plan(restorer, checkout.all(), false);
-        List<Resumption> rollouts = RolloutProgress.read(checkout.all().get(RolloutProgress.FILE));
-        List<Operation> operations = new ArrayList<>(files.operations());
+    /** All targets as they are once {@code system} is restored. */
+    private SortedMap<TargetId, TargetSnapshot> afterSystem(Principal restorer, Planner withKeys, Checkout given) {
+        SortedMap<TargetId, TargetSnapshot> targets = new TreeMap<>();
+        services.targets().all().forEach(view -> targets.put(view.snapshot().target(), view.snapshot()));
+        if (given.hasFiles(TargetId.SYSTEM)) {
+            Plan plan = withKeys.plan(restorer, Map.of(TargetId.SYSTEM, given.folder(TargetId.SYSTEM)), false);
+            withKeys.afterSystem(restorer, plan)
+                    .forEach((target, after) -> targets.compute(target, (_, _) -> after.orElse(null)));
+        }
+        return targets;
+    }
+
+    private static Plan withRollouts(Plan plan, List<Resumption> rollouts) {
         rollouts.forEach(rollout ->
-                operations.addAll(rollout.operations(path -> leaf(files, new TargetId(rollout.target()), path))));
-        var plan = new Plan(operations, files.revisions(), List.of(), files.files());
-        CommitResult result;
+                plan.operations().addAll(rollout.operations(path -> leaf(plan, new TargetId(rollout.target()), path))));
+        return plan;
+    }
+
+    private CommitResult commit(Principal restorer, Plan plan, String comment, List<RecordChange> records) {
         try {
-            result = services.transactions()
+            return services.transactions()
                     .commit(new Command(
                             restorer,
-                            operations,
-                            "Recover from " + git.repository() + "\n\nCommit: " + checkout.commit(),
+                            plan.operations(),
+                            comment,
                             "",
                             plan.revisions(),
                             false,
-                            positions(restorer, files, git, checkout),
+                            records,
                             Command.Undo.REQUESTED));
         } catch (MistakesException e) {
             throw Planner.refusal(plan, e);
         }
-        return new Result(
-                checkout.commit(),
-                result,
-                rollouts.stream().map(rollout -> resume(principal, rollout)).toList());
+    }
+
+    /** Lets the backends of the restored targets and their rollouts go on, and gives a sentence for each rollout. */
+    private List<String> goOn(Principal principal, RecoveredFiles files) {
+        files.unrestored().keySet().forEach(services.unrestored()::marked);
+        services.unrestored().all().keySet().stream()
+                .filter(files::isRestored)
+                .forEach(services.unrestored()::restored);
+        return files.rollouts().stream()
+                .map(rollout -> resume(principal, rollout))
+                .toList();
+    }
+
+    private static List<String> notInGit(Set<String> orphans, Repositories repositories) {
+        List<String> missing = new ArrayList<>();
+        missing.add("accounts and their tokens"
+                + (orphans.isEmpty()
+                        ? ""
+                        : ". Bindings name " + RestoredBindings.some(orphans)
+                                + "; a new account with such a name needs --inherit-bindings"));
+        missing.add(
+                "the deadline of an unconfirmed commit: if its change was written back, it stays and is not undone");
+        missing.add("history, audit log, change sets, approval requests, overrides, adapters' ledgers, and running"
+                + " workflows other than rollouts");
+        repositories.all().stream()
+                .filter(one -> !one.writesBack()
+                        && (one.follow() == null || one.rules().stream().anyMatch(rule -> rule.owner() != Owner.GIT)))
+                .forEach(one -> missing.add("what was written through Trimtab to the targets of the repository "
+                        + one.name() + ", which has no write-back"));
+        return missing;
     }
 
     private static Optional<String> leaf(Plan plan, TargetId target, Path path) {
@@ -106,30 +203,21 @@ public record Recovery(Services services, Planner planner) {
                 .map(JsonNode::asText);
     }
 
-    /** The restored settings go on following from this commit. */
-    private List<RecordChange> positions(Principal restorer, Plan plan, GitSettings git, Checkout checkout) {
-        List<Operation> ofSystem = plan.operations().stream()
-                .filter(operation -> operation.target().equals(TargetId.SYSTEM))
-                .toList();
-        Repositories repositories = ofSystem.isEmpty()
-                ? services.authorities().repositories()
-                : services.authorities()
-                        .repositories(services.transactions()
-                                .preview(new Command(restorer, ofSystem))
-                                .targets()
-                                .getOrDefault(TargetId.SYSTEM, Optional.empty())
-                                .map(TargetSnapshot::root)
-                                .orElse(null));
+    /** The restored settings go on following from the commits that were read. */
+    private List<RecordChange> positions(Repositories repositories, RecoveredFiles files) {
         List<RecordChange> records = new ArrayList<>();
         for (RepositorySettings repository : repositories.all()) {
-            if (repository.source().equals(git.repository() + "#" + git.branch() + ":" + git.folder())) {
+            files.commit(repository, repositories).ifPresent(commit -> {
                 Position position = Position.start(repository);
-                checkout.targets().forEach(target -> position.known.add(target.value()));
+                files.folders().keySet().stream()
+                        .filter(target -> files.isRestored(target)
+                                && repositories.of(target).equals(Optional.of(repository)))
+                        .forEach(target -> position.known.add(target.value()));
                 position.follows = repository.follow() != null;
-                position.moveTo(checkout.commit());
+                position.moveTo(commit);
                 position.latched = services.clock().instant().getEpochSecond();
                 records.addAll(position.changes(services.store(), repository.name()));
-            }
+            });
         }
         return records;
     }
@@ -143,14 +231,6 @@ public record Recovery(Services services, Planner planner) {
                     + (rollout.healthyWave() == 0 ? " at its start" : " at wave " + rollout.healthyWave());
         } catch (FailureException e) {
             return name + " could not be started: " + e.failure().message();
-        }
-    }
-
-    private static void delete(java.nio.file.Path folder) {
-        try {
-            FileUtils.delete(folder.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

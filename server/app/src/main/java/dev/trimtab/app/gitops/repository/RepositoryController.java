@@ -33,6 +33,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ public final class RepositoryController implements Controller {
     private final Writer writer;
     private final Follower follower;
     private final Latcher latcher;
+    private final UnreadTargets unread;
     private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicReference<@Nullable CompletableFuture<Void>> requested = new AtomicReference<>();
     private final AtomicBoolean acceptsRewrite = new AtomicBoolean();
@@ -84,6 +86,7 @@ public final class RepositoryController implements Controller {
         writer = new Writer(services, repository);
         follower = new Follower(services, repository, remote, writer);
         latcher = new Latcher(services, repository, remote);
+        unread = new UnreadTargets(services, repository);
         position = Position.load(services.store(), repository);
     }
 
@@ -167,7 +170,7 @@ public final class RepositoryController implements Controller {
     }
 
     private String rolloutProgress() {
-        return services.rollouts().text(target -> services.isIn(repository, target));
+        return services.rollouts().text(target -> services.isIn(repository, target), List.of());
     }
 
     private void attempt(boolean isAsked) {
@@ -238,6 +241,7 @@ public final class RepositoryController implements Controller {
             rollouts = rolloutProgress();
             return true;
         }
+        unread.releaseThoseWithoutFiles(files);
         return write(files, head);
     }
 
@@ -262,7 +266,8 @@ public final class RepositoryController implements Controller {
         String progress = repository.writesBack() ? rolloutProgress() : "";
         if (repository.writesBack()) {
             next.written = writer.write(next, files);
-            files.put(RolloutProgress.FILE, progress.isEmpty() ? null : progress);
+            String text = unread.rollouts(files);
+            files.put(RolloutProgress.FILE, text.isEmpty() ? null : text);
             files.commit(new Remote.Note(null, services.clock().instant(), "Latch the progress of rollouts\n"));
         }
         latcher.commit(next, files);
@@ -285,6 +290,7 @@ public final class RepositoryController implements Controller {
         seen = files.commit();
         rollouts = progress;
         writer.pushed(next.written);
+        services.unrestored().forgetReleases(target -> next.known.contains(target.value()));
         latcher.propose(position); // last, so that a forge that refuses new branches holds up nothing else
         latcher.sample(position, files);
         return true;
@@ -297,11 +303,16 @@ public final class RepositoryController implements Controller {
         putIfAny(
                 next,
                 "written-transaction",
-                repository.writesBack() && position.written >= 0 && position.behind.isEmpty()
+                repository.writesBack()
+                                && position.written >= 0
+                                && position.behind.isEmpty()
+                                && writer.faults().isEmpty()
                         ? Long.toString(position.written)
                         : "");
         putIfAny(next, "fetched", fetched);
-        List<FileException.Fault> faults = follower.faults();
+        List<FileException.Fault> faults = Stream.concat(follower.faults().stream(), writer.faults().stream())
+                .limit(Follower.SHOWN_MAX)
+                .toList();
         putIfAny(
                 next,
                 "last-error",

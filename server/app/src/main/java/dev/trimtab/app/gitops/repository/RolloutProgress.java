@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The file {@value #FILE}: the last healthy wave of each rollout that is under way. Thread-safe. */
@@ -23,11 +24,17 @@ public record RolloutProgress(Rollouts rollouts) {
     private static final Principal SERVER =
             new Principal(Follower.AUTHOR + "latching", Set.of(Account.ADMINISTRATOR), Authority.OF_GIT);
 
-    /** Its text for some targets; empty if no rollout is under way. */
-    String text(Predicate<TargetId> isWanted) {
-        List<Resumption> open = rollouts.list(SERVER, null, null).stream()
-                .flatMap(progress -> Resumption.of(progress).stream())
-                .filter(one -> isWanted.test(new TargetId(one.target())))
+    /**
+     * Its text for some targets; empty if no rollout is under way.
+     *
+     * @param kept rollouts of targets that are not restored, of which only the file knows
+     */
+    String text(Predicate<TargetId> isWanted, List<Resumption> kept) {
+        List<Resumption> open = Stream.concat(
+                        kept.stream(),
+                        rollouts.list(SERVER, null, null).stream()
+                                .flatMap(progress -> Resumption.of(progress).stream())
+                                .filter(one -> isWanted.test(new TargetId(one.target()))))
                 .sorted(Comparator.comparing(Resumption::target).thenComparing(Resumption::deployment))
                 .toList();
         return open.isEmpty() ? "" : YamlText.of(Resumption.json(open));

@@ -8,6 +8,7 @@ import dev.trimtab.app.gitops.files.SealingKeys;
 import dev.trimtab.app.gitops.latch.Observer;
 import dev.trimtab.app.gitops.settings.RepositorySettings;
 import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.Targets;
@@ -31,6 +32,7 @@ public record Services(
         Authorities authorities,
         SealingKeys keys,
         RolloutProgress rollouts,
+        UnrestoredTargets unrestored,
         Path credentials,
         Path clones,
         InstantSource clock) {

@@ -3,6 +3,7 @@ package dev.trimtab.app.gitops.repository;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.app.gitops.authority.Authority;
+import dev.trimtab.app.gitops.files.FileException;
 import dev.trimtab.app.gitops.files.Layout;
 import dev.trimtab.app.gitops.files.LiveFiles;
 import dev.trimtab.app.gitops.files.Merge;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Makes commits of transactions, and repairs files that differ from what Trimtab owns. It does not push. Not thread-safe. */
 final class Writer {
@@ -38,6 +40,9 @@ final class Writer {
 
     private final Services services;
     private final RepositorySettings repository;
+    /** The targets whose files were left alone, and why. Each write tries all of their files again. */
+    private final Map<TargetId, List<FileException.Fault>> skipped = new TreeMap<>();
+
     private ChangedFiles repairs = new ChangedFiles();
     private boolean repairsAll = true;
     /** The transactions up to this one are written, or touch no target of the repository. */
@@ -48,6 +53,10 @@ final class Writer {
     Writer(Services services, RepositorySettings repository) {
         this.services = services;
         this.repository = repository;
+    }
+
+    List<FileException.Fault> faults() {
+        return skipped.values().stream().flatMap(List::stream).toList();
     }
 
     void repair(TargetId target, Set<Path> tops) {
@@ -88,6 +97,10 @@ final class Writer {
 
     /** Adds commits to a checkout, and gives the transaction up to which it has everything. */
     long write(Position position, Checkout checkout) throws BackendException {
+        skipped.keySet().stream()
+                .filter(target -> services.isIn(repository, target))
+                .forEach(repairs::add);
+        skipped.clear();
         long last = services.transactions().shown();
         long written = position.written < 0 ? -1 : Math.max(position.written, Math.min(scanned, last));
         boolean hasLog = written >= 0 && written + 1 >= services.store().firstIndex() && last - written <= BATCH_MAX;
@@ -95,7 +108,7 @@ final class Writer {
             transactions(position, checkout, written, last);
         }
         for (TargetId target : services.targetsOf(repository)) {
-            if (repairsAll || !hasLog || !checkout.targets().contains(target)) {
+            if (repairsAll || !hasLog || !checkout.hasFiles(target)) {
                 repairs.add(target);
             }
         }
@@ -190,41 +203,56 @@ final class Writer {
     private void write(Position position, Checkout checkout, ChangedFiles changed, long index) {
         for (TargetId target : changed.targets()) {
             TargetView view = services.targets().find(target).orElse(null);
-            if (view == null || position.behind.containsKey(target.value())) {
+            if (view == null || position.behind.containsKey(target.value()) || skipped.containsKey(target)) {
                 continue;
             }
-            LiveFiles live = asOf(view, Math.max(index, newest));
-            newest = Math.max(newest, index == Long.MAX_VALUE ? view.snapshot().transaction() : 0);
-            boolean isNew = !checkout.targets().contains(target);
-            TargetFiles files = checkout.files(target, live.root());
-            Authority authority = services.authorities().of(target);
-            boolean ownsAll = isNew || (repository.follow() != null && !position.follows);
-            var merge = new Merge(place -> ownsAll ? Merge.Choice.THEIRS : choice(authority, place));
-            Set<Path> tops = new HashSet<>(changed.tops(target));
-            if (isNew || changed.isWhole(target)) {
-                Map<String, Path> all = live.files();
-                tops.addAll(all.values());
-                for (String name : files.names().stream()
-                        .filter(name -> !all.containsKey(name))
-                        .toList()) {
-                    ParsedFile other = files.readIfValid(name);
-                    if (other != null) {
-                        tops.add(other.top());
-                    } else if (repository.follow() == null) {
-                        checkout.put(target, name, null);
-                    }
-                }
+            try {
+                TargetFiles files = checkout.files(target, view.model().root());
+                files.requireNoLinks();
+                new UnreadTargets(services, repository).requireRestored(view, files, position);
+                LiveFiles live = asOf(view, Math.max(index, newest));
+                newest = Math.max(
+                        newest, index == Long.MAX_VALUE ? view.snapshot().transaction() : 0);
+                write(position, checkout, changed, live, files);
+            } catch (FileException e) {
+                skipped.put(target, e.faults());
             }
-            if (ownsAll || !authority.owners(Path.ROOT).equals(List.of(Owner.GIT))) {
-                tops.forEach(top -> checkout.merge(files, live, null, top, merge, true));
-            }
-            boolean needsRest =
-                    isNew || repository.follow() == null || !checkout.targets().contains(target);
-            if (needsRest && checkout.files(target, live.root()).id(Layout.REST) == null) {
-                checkout.put(target, Layout.REST, "{}\n");
-            }
-            position.known.add(target.value());
         }
+    }
+
+    private void write(Position position, Checkout checkout, ChangedFiles changed, LiveFiles live, TargetFiles files) {
+        TargetId target = live.target();
+        boolean isNew = !checkout.hasFiles(target);
+        Authority authority = services.authorities().of(target);
+        boolean ownsAll = isNew || (repository.follow() != null && !position.follows);
+        var merge = new Merge(place -> ownsAll ? Merge.Choice.THEIRS : choice(authority, place));
+        Set<Path> tops = new HashSet<>(changed.tops(target));
+        List<String> junk = new ArrayList<>();
+        if (isNew || changed.isWhole(target)) {
+            Map<String, Path> all = live.files();
+            tops.addAll(all.values());
+            files.names().stream().filter(name -> !all.containsKey(name)).forEach(name -> {
+                ParsedFile other = files.readIfValid(name);
+                if (other != null) {
+                    tops.add(other.top());
+                } else if (repository.follow() == null) {
+                    junk.add(name);
+                }
+            });
+        }
+        if (ownsAll || !authority.owners(Path.ROOT).equals(List.of(Owner.GIT))) {
+            // A file that cannot be read is replaced, unless Git's own values would go with it.
+            tops.stream()
+                    .filter(top -> !ownsAll && authority.owners(top).contains(Owner.GIT))
+                    .forEach(top -> files.read(Layout.file(live.root(), top)));
+            tops.forEach(top -> checkout.merge(files, live, null, top, merge, true));
+        }
+        junk.forEach(name -> checkout.put(target, name, null));
+        boolean needsRest = isNew || repository.follow() == null || !checkout.hasFiles(target);
+        if (needsRest && checkout.files(target, live.root()).id(Layout.REST) == null) {
+            checkout.put(target, Layout.REST, "{}\n");
+        }
+        position.known.add(target.value());
     }
 
     private static Merge.Choice choice(Authority authority, Merge.Place place) {

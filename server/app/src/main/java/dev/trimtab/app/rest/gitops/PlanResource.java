@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.gitops.files.FileException;
 import dev.trimtab.app.gitops.files.FileText;
+import dev.trimtab.app.gitops.files.TargetFolder;
 import dev.trimtab.app.gitops.plan.Exporter;
 import dev.trimtab.app.gitops.plan.Plan;
 import dev.trimtab.app.gitops.plan.Planner;
@@ -25,17 +26,21 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.document.ConfigFiles;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** {@code /api/v1/export} and {@code /api/v1/plans}. */
 public final class PlanResource {
@@ -55,15 +60,18 @@ public final class PlanResource {
 
     public void export(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        JsonNode body = body(ctx, Map.of("targets", JsonNode::isArray, "files", JsonNode::isObject));
+        JsonNode body = body(
+                ctx, Map.of("targets", JsonNode::isArray, "files", JsonNode::isObject, "special", JsonNode::isObject));
         List<TargetId> named = body.path("targets")
                 .valueStream()
                 .map(name -> target(name.asText()))
                 .toList();
-        Exporter.Export export = gitOps.exporter().export(principal, named, files(body));
+        Exporter.Export export = withFaults(() -> gitOps.exporter().export(principal, named, files(body)));
         ObjectNode json = Json.object();
         export.targets().stream().map(TargetId::value).forEach(json.putArray("targets")::add);
         export.masked().stream().map(TargetId::value).forEach(json.putArray("masked")::add);
+        export.partial().stream().map(TargetId::value).forEach(json.putArray("partial")::add);
+        json.set("skipped", json(export.skipped()));
         export.gone().forEach(json.putArray("gone")::add);
         export.files().forEach(json.putObject("files")::put);
         SessionResource.answer(ctx, json);
@@ -71,25 +79,36 @@ public final class PlanResource {
 
     public void plan(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        JsonNode body = body(ctx, Map.of("files", JsonNode::isObject, "prune", JsonNode::isBoolean));
+        JsonNode body = body(
+                ctx, Map.of("files", JsonNode::isObject, "special", JsonNode::isObject, "prune", JsonNode::isBoolean));
         Planner planner = gitOps.planner();
-        Plan plan = withFaults(
-                () -> planner.plan(principal, files(body), body.path("prune").asBoolean()));
-        SortedMap<TargetId, TargetChange> planned = withFaults(() -> planner.changes(principal, plan));
+        Plan plan = plan(principal, body);
+        SortedMap<TargetId, TargetChange> planned = new TreeMap<>(withFaults(() -> planner.dryRun(principal, plan)));
         ObjectNode json = Json.object().put("changed", !planned.isEmpty());
         ArrayNode targets = json.putArray("targets");
         planned.forEach((target, change) -> TransactionJson.change(
-                change,
+                planner.shown(principal, plan, target, change),
                 targets.addObject()
                         .put("target", target.value())
                         .put("revision", change.revision().value())));
-        json.put("keptCount", plan.kept().size())
+        changes.addPreviews(principal, planned, json);
+        json.put("keptCount", plan.notes().kept().size())
                 .set(
                         "kept",
-                        Problem.places(plan.kept().stream().limit(LISTED_MAX).toList()));
+                        Problem.places(
+                                plan.notes().kept().stream().limit(LISTED_MAX).toList()));
+        json.set("unseen", Problem.places(plan.notes().unseen()));
         ObjectNode revisions = json.put("digest", plan.digest()).putObject("revisions");
         plan.revisions().forEach((target, revision) -> revisions.put(target.value(), revision.value()));
         SessionResource.answer(ctx, json);
+    }
+
+    private Plan plan(Principal principal, JsonNode body) {
+        return withFaults(() -> gitOps.planner()
+                .plan(
+                        principal,
+                        TargetFolder.byTarget(files(body)),
+                        body.path("prune").asBoolean()));
     }
 
     /** The plan is made again from its files. With the same revisions and the same places, it is the same plan. */
@@ -99,6 +118,8 @@ public final class PlanResource {
                 ctx,
                 Map.of(
                         "files",
+                        JsonNode::isObject,
+                        "special",
                         JsonNode::isObject,
                         "prune",
                         JsonNode::isBoolean,
@@ -117,8 +138,7 @@ public final class PlanResource {
                         + revision);
             }
         });
-        Plan plan = withFaults(() ->
-                gitOps.planner().plan(principal, files(body), body.path("prune").asBoolean()));
+        Plan plan = plan(principal, body);
         boolean hasSameRevisions = plan.revisions().entrySet().stream()
                 .allMatch(
                         one -> body.path("revisions").path(one.getKey().value()).asLong(-1)
@@ -149,17 +169,21 @@ public final class PlanResource {
         try {
             return work.get();
         } catch (FileException e) {
-            ArrayNode faults = Json.array();
-            e.faults().stream().limit(LISTED_MAX).forEach(fault -> {
-                ObjectNode one = faults.addObject().put("file", fault.file()).put("reason", fault.reason());
-                if (fault.line() > 0) {
-                    one.put("line", fault.line());
-                }
-            });
             throw new ProblemException(
                     Problem.of(422, "invalid-files", "Files are wrong", String.valueOf(e.getMessage()))
-                            .with("faults", faults));
+                            .with("faults", json(e.faults())));
         }
+    }
+
+    private static ArrayNode json(List<FileException.Fault> faults) {
+        ArrayNode all = Json.array();
+        faults.stream().limit(LISTED_MAX).forEach(fault -> {
+            ObjectNode one = all.addObject().put("file", fault.file()).put("reason", fault.reason());
+            if (fault.line() > 0) {
+                one.put("line", fault.line());
+            }
+        });
+        return all;
     }
 
     /** Files can be far larger than what {@code Body} takes. */
@@ -185,6 +209,15 @@ public final class PlanResource {
             }
             files.put(name, FileText.of(text.asText()));
         });
+        body.path("special")
+                .forEachEntry((name, kind) -> files.put(
+                        name,
+                        FileText.of(Stream.of(ConfigFiles.Special.values())
+                                .filter(one ->
+                                        one.name().toLowerCase(Locale.ROOT).equals(kind.asText()))
+                                .findAny()
+                                .orElseThrow(() ->
+                                        Json.malformed("each member of 'special' is link, submodule or other")))));
         return files;
     }
 

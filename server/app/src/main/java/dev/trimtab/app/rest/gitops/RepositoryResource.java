@@ -5,10 +5,8 @@ import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteStreams;
-import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.app.gitops.GitOps;
 import dev.trimtab.app.gitops.files.SealingKeys;
-import dev.trimtab.app.gitops.repository.Recovery;
 import dev.trimtab.app.gitops.repository.RepositoryController;
 import dev.trimtab.app.gitops.settings.RepositorySettings;
 import dev.trimtab.app.rest.http.Body;
@@ -19,7 +17,6 @@ import dev.trimtab.app.rest.http.RequestAudit;
 import dev.trimtab.app.rest.identity.SessionResource;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.document.Sealed;
-import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** {@code /api/v1/repositories}, {@code /api/v1/sealing-key} and {@code /api/v1/recovery}. */
+/** {@code /api/v1/repositories} and {@code /api/v1/sealing-key}. */
 public record RepositoryResource(GitOps gitOps) {
     /** Anybody can send one. */
     private static final int WEBHOOK_BYTES_MAX = 25 << 20;
@@ -42,6 +39,7 @@ public record RepositoryResource(GitOps gitOps) {
                 .addAll(gitOps.repositories(principal).stream()
                         .map(RepositoryResource::json)
                         .toList());
+        body.set("unrestored", RecoveryResource.json(gitOps.unrestored(principal)));
         SessionResource.answer(ctx, body);
     }
 
@@ -110,33 +108,11 @@ public record RepositoryResource(GitOps gitOps) {
         publicKey(ctx, principal);
     }
 
-    private static List<Sealed.Key> keys(String text) {
+    static List<Sealed.Key> keys(String text) {
         return wellFormed(() -> SealingKeys.parse(text));
     }
 
-    public void recover(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("url", "branch", "folder", "credentials", "sealingKey"));
-        Recovery.Result result = PlanResource.withFaults(() -> gitOps.recover(
-                principal,
-                () -> wellFormed(() -> new GitSettings(
-                        body.requiredText("url"),
-                        body.text("branch").orElse("main"),
-                        body.text("folder").orElse(""),
-                        body.text("credentials").orElse(""))),
-                () -> body.text("sealingKey").map(RepositoryResource::keys).orElse(List.of())));
-        ObjectNode json = Json.object()
-                .put("commit", result.commit())
-                .put("transaction", result.transaction().index());
-        result.transaction().targets().keySet().stream()
-                .sorted()
-                .map(TargetId::value)
-                .forEach(json.putArray("targets")::add);
-        result.rollouts().forEach(json.putArray("rollouts")::add);
-        SessionResource.answer(ctx, json);
-    }
-
-    private static <T> T wellFormed(Supplier<T> reading) {
+    static <T> T wellFormed(Supplier<T> reading) {
         try {
             return reading.get();
         } catch (IllegalArgumentException e) {

@@ -5,6 +5,7 @@ import dev.trimtab.app.identity.AccessToken;
 import dev.trimtab.app.identity.Account;
 import dev.trimtab.app.identity.People;
 import dev.trimtab.app.policy.Bindings;
+import dev.trimtab.app.policy.RestoredBindings;
 import dev.trimtab.app.rest.http.Body;
 import dev.trimtab.app.rest.http.Json;
 import dev.trimtab.app.rest.http.Media;
@@ -27,12 +28,14 @@ public final class AccountResource {
     private final People.Kind kind;
     private final ChangeSets changeSets;
     private final Bindings bindings;
+    private final RestoredBindings restored;
 
     public AccountResource(RestServices services, People.Kind kind) {
         this.people = services.identities().people();
         this.kind = kind;
         this.changeSets = services.changeSets();
         this.bindings = new Bindings(services.transactions(), services.reads());
+        this.restored = services.gitOps().restoredBindings();
     }
 
     public void list(Context ctx, Principal principal) {
@@ -69,9 +72,10 @@ public final class AccountResource {
     /** A user without a password in the body gets a random one, which the answer has. */
     public void createUser(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("name", "password", "description", "groups", "disabled"));
-        String name = newName(ctx, body);
+        Body body = Body.of(ctx, Set.of("name", "password", "description", "groups", "disabled", "inheritBindings"));
+        String name = newAccount(ctx, principal, body);
         String password = people.addUser(principal, name, body.text("password"), changes(ctx, body));
+        restored.forget(name);
         ObjectNode created = read(principal, name);
         if (body.text("password").isEmpty()) {
             created.put("password", password);
@@ -81,9 +85,10 @@ public final class AccountResource {
 
     public void createServiceAccount(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("name", "description", "groups", "disabled"));
-        String name = newName(ctx, body);
+        Body body = Body.of(ctx, Set.of("name", "description", "groups", "disabled", "inheritBindings"));
+        String name = newAccount(ctx, principal, body);
         people.addServiceAccount(principal, name, changes(ctx, body));
+        restored.forget(name);
         created(ctx, "/api/v1/service-accounts/" + Urls.encode(name), read(principal, name));
     }
 
@@ -109,6 +114,17 @@ public final class AccountResource {
         Query.of(ctx, Set.of());
         people.revokeToken(principal, name(ctx), ctx.pathParam("token"));
         ctx.status(204);
+    }
+
+    private String newAccount(Context ctx, Principal principal, Body body) {
+        String name = newName(ctx, body);
+        people.requireAdministrator(principal);
+        if (body.truth("inheritBindings").orElse(false)) {
+            RequestAudit.note(ctx, "inherits restored bindings");
+        } else {
+            restored.refuseHeir(name);
+        }
+        return name;
     }
 
     private static String newName(Context ctx, Body body) {

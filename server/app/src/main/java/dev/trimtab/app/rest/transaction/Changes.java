@@ -189,7 +189,7 @@ public final class Changes {
     }
 
     /** Adds what the adapters would do for changes that are not committed, if they tell. */
-    void addPreviews(Principal principal, Map<TargetId, TargetChange> changes, ObjectNode body) {
+    public void addPreviews(Principal principal, Map<TargetId, TargetChange> changes, ObjectNode body) {
         new TreeMap<>(changes).forEach((target, change) -> {
             for (BackendPreview preview : services.backendService().previews(principal, target, change)) {
                 body.withArrayProperty("previews")
