@@ -127,6 +127,16 @@ class ApplyTest {
     }
 
     @Test
+    void replaceRefusesToSkipAFolderWithFiles() throws IOException {
+        Files.writeString(folder.resolve("configuration.yaml"), "{}");
+        Files.writeString(Files.createDirectory(folder.resolve("site")).resolve("berlin.yaml"), "site-id: berlin");
+
+        CommandRun run = apply(place, folder.toString(), "--target", "acme", "--replace", "--yes");
+
+        assertThat(run.err()).contains("site would be skipped", "plan --prune");
+    }
+
+    @Test
     void keyInQuotesGetsAWarning() throws IOException {
         write("quoted.yaml", "target: acme\npath: /port[name='eth1']/mode\nvalue: up");
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code users add NAME}. */
@@ -32,6 +33,11 @@ final class AccountAddCommand implements Callable<Integer> {
     @Mixin
     private final AccountOptions account = new AccountOptions();
 
+    @Option(
+            names = "--inherit-bindings",
+            description = "it gets the bindings that a recovery has restored for its name")
+    private boolean inheritBindings;
+
     @Mixin
     private final OutputOptions output;
 
@@ -45,6 +51,9 @@ final class AccountAddCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
             var body = account.addTo(Json.object().put("name", name));
+            if (inheritBindings) {
+                body.put("inheritBindings", true);
+            }
             JsonNode added =
                     api.send(new ApiRequest("POST", kind.url()).body(body)).body();
             output.print(added, () -> lines(added));

@@ -8,6 +8,7 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,18 @@ public final class ApplyCommand implements Callable<Integer> {
         return all;
     }
 
+    /** What a skipped folder configures would be deleted. */
+    private void requireNoFilesIn(Path skipped) throws IOException {
+        try (Stream<Path> inside = java.nio.file.Files.walk(skipped, FileVisitOption.FOLLOW_LINKS)) {
+            if (inside.anyMatch(file -> String.valueOf(file.getFileName()).matches(FILE_ENDINGS)
+                    && !files.contains(file)
+                    && !files.contains(file.getParent()))) {
+                throw new WrongInputException("the folder " + skipped + " would be skipped, and --replace would delete"
+                        + " what its files have; name it too, or use 'trimtab plan --prune' for an export");
+            }
+        }
+    }
+
     private List<Path> filesIn(Path folder) throws IOException {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> inside = java.nio.file.Files.list(folder)) {
@@ -131,6 +144,9 @@ public final class ApplyCommand implements Callable<Integer> {
                         found.add(file);
                     }
                 } else if (!name.startsWith(".") && !files.contains(file)) {
+                    if (replace) {
+                        requireNoFilesIn(file);
+                    }
                     terminal.warn("the folder " + file + " is skipped; name it to apply its files");
                 }
             }

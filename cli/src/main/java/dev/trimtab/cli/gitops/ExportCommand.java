@@ -3,12 +3,13 @@ package dev.trimtab.cli.gitops;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
-import dev.trimtab.client.Json;
+import dev.trimtab.document.ConfigFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,10 +54,9 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        var files = new ConfigFolder(folder);
-        ObjectNode old = Files.exists(folder) ? files.read() : Json.object();
-        ObjectNode body = Json.object()
-                .set("files", ConfigFolder.only(old, target -> targets.isEmpty() || targets.contains(target)));
+        FolderListing listing = Files.exists(folder) ? FolderListing.of(folder, targets) : FolderListing.empty();
+        ObjectNode old = listing.texts();
+        ObjectNode body = listing.body();
         targets.forEach(body.putArray("targets")::add);
         JsonNode export;
         try (ApiClient api = server.connect()) {
@@ -68,19 +68,26 @@ public final class ExportCommand implements Callable<Integer> {
                 export.path("targets").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
         Set<String> gone =
                 export.path("gone").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
-        int changed = files.write(export.path("files"), gone, old);
+        int changed = new ConfigFolder(folder).write(export.path("files"), gone, old);
         old.propertyStream()
                 .map(Map.Entry::getKey)
-                .filter(name -> exported.contains(ConfigFolder.target(name))
+                .filter(name -> exported.contains(ConfigFiles.target(name))
                         && !export.path("files").has(name)
                         && !gone.contains(name))
                 .forEach(name -> terminal.warn(name + " is the file of no entry that you see; it is left as it is"));
         export.path("masked")
                 .forEach(target -> terminal.warn("you may not reveal the secrets of " + Plain.of(target)
                         + ": they stay as the files had them, or are written as (secret)"));
+        export.path("partial")
+                .forEach(target -> terminal.warn("the export of " + Plain.of(target)
+                        + " is partial: what you may not read stays as the files had it, and is missing in new files."
+                        + " Following them, or 'plan --prune', would delete it"));
+        export.path("skipped")
+                .forEach(fault -> terminal.warn(Failures.fault(fault)
+                        + "; it is left as it is, because it may have values that you do not see"));
         if (targets.isEmpty()) {
             old.propertyStream()
-                    .map(file -> ConfigFolder.target(file.getKey()))
+                    .map(file -> ConfigFiles.target(file.getKey()))
                     .distinct()
                     .filter(target -> !exported.contains(target))
                     .forEach(target -> terminal.warn(

@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
 /** {@code git}, {@code git sync} and {@code git key}. */
 @Command(
         name = "git",
-        description = "Shows the repositories: the commits seen and applied, errors, and latched values.")
+        description =
+                "Shows the repositories with their commits, errors and latched values, and the targets that are not restored.")
 public final class GitCommand implements Callable<Integer> {
     static final String KEY = "/api/v1/sealing-key";
     private static final String URL = "/api/v1/repositories";
@@ -50,6 +51,7 @@ public final class GitCommand implements Callable<Integer> {
     public static CommandLine of(Terminal terminal) {
         return new CommandLine(new GitCommand(terminal))
                 .addSubcommand(new Sync(terminal))
+                .addSubcommand(new ReleaseCommand(terminal))
                 .addSubcommand(new Key(terminal));
     }
 
@@ -60,11 +62,12 @@ public final class GitCommand implements Callable<Integer> {
             JsonNode all = document.path("repositories");
             output.print(
                     document,
-                    () -> all.isEmpty()
-                            ? List.of("no repositories")
-                            : all.valueStream()
-                                    .flatMap(one -> lines(one).stream())
-                                    .toList());
+                    () -> Stream.concat(
+                                    all.isEmpty()
+                                            ? Stream.of("no repositories")
+                                            : all.valueStream().flatMap(one -> lines(one).stream()),
+                                    ReleaseCommand.unrestored(document).stream())
+                            .toList());
             return ExitCode.OK;
         }
     }
@@ -190,6 +193,9 @@ public final class GitCommand implements Callable<Integer> {
                             .path("sealingKey")
                             .asText();
                     Files.writeString(createPrivate(save), key);
+                } else if (rotate || load != null) {
+                    terminal.warn("save the key again with 'trimtab git key --save FILE': a recovery needs every key"
+                            + " that the files are sealed to");
                 }
                 terminal.out()
                         .println(Plain.of(api.send(ApiRequest.get(KEY)).body().path("publicKey")));

@@ -10,7 +10,6 @@ import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
-import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,18 +72,18 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ObjectNode files = ConfigFolder.only(
-                new ConfigFolder(folder).read(), target -> targets.isEmpty() || targets.contains(target));
+        FolderListing listing = FolderListing.of(folder, targets);
+        Set<String> listed = listing.targets();
         for (String target : targets) {
-            if (ConfigFolder.only(files, target::equals).isEmpty()) {
+            if (!listed.contains(target)) {
                 throw new WrongInputException(folder + " has no files of target " + target);
             }
         }
-        if (files.isEmpty()) {
+        if (listed.isEmpty()) {
             throw new WrongInputException(
                     folder + " has no files of a target: expected a folder for each, as export writes them");
         }
-        ObjectNode body = Json.object().put("prune", prune).set("files", files);
+        ObjectNode body = listing.body().put("prune", prune);
         JsonNode plan;
         try (ApiClient api = server.connect()) {
             plan = api.send(new ApiRequest("POST", "/api/v1/plans").body(body).longerBy(LARGE))
@@ -98,16 +98,22 @@ public final class PlanCommand implements Callable<Integer> {
 
     private List<String> lines(JsonNode plan) {
         List<String> lines = new ArrayList<>(new ChangePrinter(terminal.ansi()).wouldChange(plan));
+        if (!plan.path("unseen").isEmpty()) {
+            lines.add("it may also change values that you may not read, at or below:");
+            plan.path("unseen").forEach(place -> lines.add(line(place)));
+        }
         int kept = plan.path("keptCount").asInt();
         if (kept > 0) {
             lines.add("not in the files, and removed only with --prune:");
-            plan.path("kept")
-                    .forEach(place ->
-                            lines.add("  " + Plain.of(place.path("target")) + ": " + Plain.of(place.path("path"))));
+            plan.path("kept").forEach(place -> lines.add(line(place)));
         }
         if (kept > plan.path("kept").size()) {
             lines.add("  and " + (kept - plan.path("kept").size()) + " more");
         }
         return lines;
+    }
+
+    private static String line(JsonNode place) {
+        return "  " + Plain.of(place.path("target")) + ": " + Plain.of(place.path("path"));
     }
 }

@@ -12,9 +12,10 @@ import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description =
-                "Restores a whole deployment from a Git repository into an empty server. For administrators only.")
+                "Restores a whole deployment into an empty server, from a Git repository and all others that it names. For administrators only.")
 public final class RecoverCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -56,6 +57,11 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "as 'git key --save' wrote it; needed if there are secrets")
     private @Nullable Path key;
 
+    @Option(
+            names = "--inherit-bindings",
+            description = "accounts that the server has already get the restored bindings that name them")
+    private boolean inheritBindings;
+
     public RecoverCommand(Terminal terminal) {
         this.terminal = terminal;
         server = new ServerOptions(terminal);
@@ -69,6 +75,9 @@ public final class RecoverCommand implements Callable<Integer> {
                 .put("branch", branch)
                 .put("folder", folder)
                 .put("credentials", credentials);
+        if (inheritBindings) {
+            body.put("inheritBindings", true);
+        }
         if (key != null) {
             body.put("sealingKey", terminal.text(key));
         }
@@ -77,19 +86,24 @@ public final class RecoverCommand implements Callable<Integer> {
                             .body(body)
                             .longerBy(PlanCommand.LARGE))
                     .body();
-            String targets = result.path("targets").valueStream().map(Plain::of).collect(Collectors.joining(", "));
-            output.print(
-                    result,
-                    () -> Stream.concat(
-                                    Stream.of(
-                                            targets.isEmpty()
-                                                    ? "nothing to restore"
-                                                    : "transaction " + result.path("transaction") + " restored "
-                                                            + targets + " from commit "
-                                                            + Plain.of(result.path("commit"))),
-                                    result.path("rollouts").valueStream().map(Plain::of))
-                            .toList());
+            output.print(result, () -> lines(result));
             return ExitCode.OK;
         }
+    }
+
+    private static List<String> lines(JsonNode result) {
+        String targets = result.path("targets").valueStream().map(Plain::of).collect(Collectors.joining(", "));
+        List<String> lines = new ArrayList<>(List.of(
+                targets.isEmpty()
+                        ? "nothing to restore"
+                        : "transaction " + result.path("transaction") + " restored " + targets + " from commit "
+                                + Plain.of(result.path("commit"))));
+        result.path("rollouts").forEach(rollout -> lines.add(Plain.of(rollout)));
+        lines.addAll(ReleaseCommand.unrestored(result));
+        if (!result.path("notInGit").isEmpty()) {
+            lines.add("not in Git, so it does not come back:");
+            result.path("notInGit").forEach(sentence -> lines.add("  " + Plain.of(sentence)));
+        }
+        return lines;
     }
 }

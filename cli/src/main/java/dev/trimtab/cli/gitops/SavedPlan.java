@@ -17,6 +17,9 @@ public final class SavedPlan {
 
     static String text(ObjectNode request, JsonNode plan) {
         ObjectNode saved = Json.object().put(VERSION, 1).set("targets", plan.path("targets"));
+        if (!plan.path("unseen").isEmpty()) {
+            saved.set("unseen", plan.path("unseen"));
+        }
         ObjectNode apply = saved.putObject("request");
         apply.set("revisions", plan.path("revisions"));
         apply.set("digest", plan.path("digest"));

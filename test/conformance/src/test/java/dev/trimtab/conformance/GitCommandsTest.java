@@ -46,6 +46,23 @@ class GitCommandsTest {
         return outcome.out() + outcome.err();
     }
 
+    /** As following names them. */
+    private void linkAndSubmoduleAreNamed(GitRemote git) throws IOException {
+        String files = git.work().toString();
+        Path charts = git.work().resolve("edge/chart");
+        Path moved = Files.move(charts, git.work().resolve("_charts"));
+        Files.createSymbolicLink(charts, Path.of("../_charts"));
+        assertThat(run(1, "plan", files)).contains("edge/chart", "symbolic link");
+        Files.delete(charts);
+
+        Files.createDirectory(charts);
+        Path modules = Files.writeString(git.work().resolve(".gitmodules"), "[submodule \"c\"]\n\tpath = edge/chart\n");
+        assertThat(run(1, "plan", files, "--prune")).contains("edge/chart", "submodule");
+        Files.delete(modules);
+        Files.delete(charts);
+        Files.move(moved, charts);
+    }
+
     @Test
     void fromAPlanToARecovery() throws IOException {
         String plan = folder.resolve("change.plan").toString();
@@ -81,6 +98,8 @@ class GitCommandsTest {
                 run(0, "plan", files, "--exit-code", "--prune");
 
                 git.push("first");
+                linkAndSubmoduleAreNamed(git);
+                assertThat(run(0, "git", "key", "--rotate")).contains("save the key again");
                 run(
                         0,
                         "set",
@@ -93,7 +112,9 @@ class GitCommandsTest {
                 assertThat(run(0, "authority", "-t", "edge", "/chart")).containsPattern("git +edge/chart/c.yaml");
             }
             try (var _ = server("second")) {
-                assertThat(run(0, "recover", url, "--sealing-key", key)).contains("restored edge, system");
+                assertThat(run(0, "recover", url, "--sealing-key", key))
+                        .contains("restored edge, system", "does not come back");
+                assertThat(run(1, "git", "release", "edge")).contains("does not wait for a release");
                 assertThat(run(0, "get", "-t", "edge", SECRET)).contains("hunter2");
             }
         }
