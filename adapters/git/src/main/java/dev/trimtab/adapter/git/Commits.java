@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.jspecify.annotations.Nullable;
 
 /** The author and the message of a commit. */
@@ -13,7 +14,14 @@ final class Commits {
     /** Reserved by RFC 2606, so that no forge takes the address for that of one of its users. */
     private static final String DOMAIN = "@trimtab.invalid";
 
+    private static final String OWN_ADDRESS = "trimtab" + DOMAIN;
+
     private Commits() {}
+
+    /** Whether a server has made the commit, through its adapter or by writing back. */
+    static boolean isOwn(RevCommit commit) {
+        return commit.getCommitterIdent().getEmailAddress().equals(OWN_ADDRESS);
+    }
 
     /** @param transaction empty for a repair */
     static CommitBuilder of(Optional<TransactionInfo> transaction) {
@@ -24,7 +32,7 @@ final class Commits {
 
     /** @param author null for Trimtab itself */
     static CommitBuilder of(@Nullable String author, Instant time, String message) {
-        var trimtab = new PersonIdent("Trimtab", "trimtab" + DOMAIN, Instant.now(), ZoneOffset.UTC);
+        var trimtab = new PersonIdent("Trimtab", OWN_ADDRESS, Instant.now(), ZoneOffset.UTC);
         var commit = new CommitBuilder();
         commit.setCommitter(trimtab);
         commit.setAuthor(author == null ? trimtab : author(author, time));

@@ -29,6 +29,9 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevSort;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.treewalk.TreeWalk;
+import org.eclipse.jgit.treewalk.filter.AndTreeFilter;
+import org.eclipse.jgit.treewalk.filter.PathFilter;
+import org.eclipse.jgit.treewalk.filter.TreeFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,6 +120,22 @@ public final class Remote implements AutoCloseable {
             RevCommit commit = repository.parseCommit(id(id));
             PersonIdent author = commit.getAuthorIdent();
             return new Commit(id, author.getName(), author.getEmailAddress(), commit.getFullMessage());
+        });
+    }
+
+    /** Whether a commit of Trimtab, up to this one, has changed a file below the folder of the settings. */
+    public boolean wasWrittenByTrimtab(String commit, String file) throws BackendException {
+        return branch.locked(repository -> {
+            try (var walk = new RevWalk(repository)) {
+                walk.setTreeFilter(AndTreeFilter.create(PathFilter.create(path(file)), TreeFilter.ANY_DIFF));
+                walk.markStart(walk.parseCommit(id(commit)));
+                for (RevCommit change : walk) {
+                    if (Commits.isOwn(change)) {
+                        return true;
+                    }
+                }
+                return false;
+            }
         });
     }
 

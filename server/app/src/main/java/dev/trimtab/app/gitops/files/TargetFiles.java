@@ -137,7 +137,10 @@ public final class TargetFiles {
         if (namesakes == null) {
             namesakes = folder.namesakes();
         }
-        requireNone(Stream.ofNullable(namesakes.get(name)).toList());
+        FileException.Fault namesake = namesakes.get(name);
+        if (namesake != null) {
+            throw new FileException(List.of(namesake));
+        }
     }
 
     /** The same, but null for a file that cannot be read. */

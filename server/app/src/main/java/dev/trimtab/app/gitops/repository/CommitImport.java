@@ -306,12 +306,36 @@ final class CommitImport {
         try {
             Authority authority = services.authorities().of(target);
             boolean isBehind = before.behind.containsKey(target.value());
-            var merge = new Merge(place -> choice(live, authority, place, base == null));
+            List<Path> deletedSecrets = new ArrayList<>();
+            var merge = new Merge(place -> {
+                Merge.Choice choice = choice(live, authority, place, base == null);
+                if (choice == Merge.Choice.THEIRS && place.theirs() == null && live.isSecret(place.path())) {
+                    deletedSecrets.add(place.path());
+                }
+                return choice;
+            });
             Operations operations = Operations.of(live, base, files, isWhole || isBehind, merge);
+            if (base == null) {
+                requireSecrets(live, deletedSecrets);
+            }
             plan.operations().addAll(operations.conditions());
             plan.operations().addAll(operations.all());
         } catch (FileException e) {
             faults.put(target, e.faults());
+        }
+    }
+
+    /** Earlier releases of the adapter git wrote files without secrets and did not mark them. No commit has removed these secrets. */
+    private void requireSecrets(LiveFiles live, List<Path> missing) throws BackendException {
+        for (Path secret : missing) {
+            String file = live.target() + "/" + Layout.file(live.root(), secret);
+            if (remote.wasWrittenByTrimtab(checkout.commit(), file)) {
+                throw new FileException(
+                        file,
+                        0,
+                        "it lacks the secret " + secret + ", and may come from the adapter git. Export the target, or"
+                                + " write " + Mask.TEXT + " as the value; a later commit can delete it");
+            }
         }
     }
 
@@ -326,14 +350,6 @@ final class CommitImport {
     private Merge.Choice choice(LiveFiles live, Authority authority, Merge.Place place, boolean isFirst) {
         Path path = place.path();
         if (authority.isLocked(path)) {
-            if (isFirst && place.theirs() == null && live.isSecret(path)) {
-                // No commit has removed it: the files may come from something that leaves secrets out.
-                throw new FileException(
-                        live.target() + "/" + Layout.file(live.root(), path),
-                        0,
-                        "it lacks the secret " + path + ", which the target has. Export the target, or write "
-                                + Mask.TEXT + " as its value; a later commit can delete it");
-            }
             return Merge.Choice.THEIRS;
         }
         if (isFirst) {
