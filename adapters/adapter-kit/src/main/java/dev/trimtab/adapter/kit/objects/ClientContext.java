@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the kit offers a {@link SystemClient}. Thread-safe; no call waits for a system. */
@@ -33,6 +34,14 @@ public interface ClientContext {
         } catch (BackendUnavailableException e) {
             return false;
         }
+    }
+
+    /**
+     * The objects of one kind at an endpoint, of all targets, by name: each as in the last change that its system accepted as a whole.
+     * They must not be changed.
+     */
+    default Map<String, JsonNode> accepted(ObjectKind kind, URI endpoint) {
+        return Map.of();
     }
 
     /** Something changed at a system, or its watch broke. The kit checks it soon; calls that come meanwhile are merged. */

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * The objects of all parts of one configuration, for what a system keeps only once although several objects name it. Not thread-safe.
  */
 public final class Combination {
+    private final ConfigNode configuration;
     private final Map<URI, SystemContent> all;
     private final Map<URI, List<WantedObject>> replaced = new HashMap<>();
     private final Held held;
@@ -32,15 +33,25 @@ public final class Combination {
             return Optional.empty();
         }
 
+        default List<WantedObject> own(ObjectKind kind) {
+            return List.of();
+        }
+
         default List<JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
             return List.of();
         }
     }
 
     /** @param all gets the replacements and refusals */
-    Combination(Map<URI, SystemContent> all, Held held) {
+    Combination(ConfigNode configuration, Map<URI, SystemContent> all, Held held) {
+        this.configuration = configuration;
         this.all = all;
         this.held = held;
+    }
+
+    /** The whole configuration, to find the node that a remark is about. What is read here does not count as sent. */
+    public ConfigNode configuration() {
+        return configuration;
     }
 
     /** The wanted objects of one kind, by endpoint. */
@@ -56,6 +67,11 @@ public final class Combination {
     /** An object of this target as it was in the last change that its system accepted; empty if it is new. */
     public Optional<JsonNode> accepted(ObjectKey key) {
         return held.own(key);
+    }
+
+    /** All of this target's objects of one kind as their systems accepted them last, also those that are not wanted any more. */
+    public List<WantedObject> accepted(ObjectKind kind) {
+        return held.own(kind);
     }
 
     /** The objects of one kind that other targets have at an endpoint. They must not be changed. */

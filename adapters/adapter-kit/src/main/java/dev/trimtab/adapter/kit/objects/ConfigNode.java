@@ -213,6 +213,16 @@ public final class ConfigNode {
         remark(member(name), new Remark(path.child(plain(name)), Remark.Status.NOT_SENT, reason));
     }
 
+    /** Says that the system enforces something else than this node says. */
+    public void differs(String enforced, String reason) {
+        remark(whole(), new Remark(path, Remark.Status.DIFFERS, reason, enforced));
+    }
+
+    /** As {@link #differs(String, String)}, of a member of this node, if that is configured. */
+    public void differs(String name, String enforced, String reason) {
+        remark(member(name), new Remark(path.child(plain(name)), Remark.Status.DIFFERS, reason, enforced));
+    }
+
     /** Says that this node asks nothing of a system, for example because it is disabled. */
     public void notNeeded(String reason) {
         remark(whole(), new Remark(path, Remark.Status.NOT_NEEDED, reason));

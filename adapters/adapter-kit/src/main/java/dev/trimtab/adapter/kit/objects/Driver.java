@@ -64,6 +64,7 @@ final class Driver {
         Set<String> refused = new TreeSet<>();
         var plan = new Plan(refusals.due(whole.puts(), refused), whole.returned(), whole.deletes());
         if (!plan.isEmpty()) {
+            client.check(endpoint, plan.puts(), plan.deletes());
             Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, plan.puts());
             Map<ObjectKey, JsonNode> read = readDoubtful(ledger, endpoint, present);
             read.putAll(found);

@@ -63,6 +63,11 @@ final class LedgerContext implements ClientContext {
     }
 
     @Override
+    public Map<String, JsonNode> accepted(ObjectKind kind, URI endpoint) {
+        return ledgers.settled(kind, endpoint, _ -> true);
+    }
+
+    @Override
     public void changed(URI system) {
         onChange.accept(system);
     }

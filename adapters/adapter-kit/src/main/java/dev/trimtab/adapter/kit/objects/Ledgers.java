@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The ledgers of all targets. An object of a system belongs to one target only. Thread-safe. */
@@ -137,15 +139,33 @@ final class Ledgers {
             }
 
             @Override
-            public List<JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
-                return owners.tailMap(new ObjectKey(kind, endpoint, ""), true).entrySet().stream()
-                        .takeWhile(owner -> owner.getKey().kind().equals(kind)
-                                && owner.getKey().endpoint().equals(endpoint))
-                        .filter(owner -> !owner.getValue().equals(target))
-                        .flatMap(owner -> of(owner.getValue()).settledBody(owner.getKey()).stream())
+            public List<WantedObject> own(ObjectKind kind) {
+                Ledger ledger = of(target);
+                return ledger.presentSystems().stream()
+                        .flatMap(system -> ledger.settled(system).stream())
+                        .filter(object -> object.key().kind().equals(kind))
                         .toList();
             }
+
+            @Override
+            public List<JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
+                return List.copyOf(
+                        settled(kind, endpoint, owner -> !owner.equals(target)).values());
+            }
         };
+    }
+
+    /** What an endpoint has accepted of one kind from some targets, by name. */
+    Map<String, JsonNode> settled(ObjectKind kind, URI endpoint, Predicate<TargetId> targets) {
+        Map<String, JsonNode> bodies = new TreeMap<>();
+        owners.tailMap(new ObjectKey(kind, endpoint, ""), true).entrySet().stream()
+                .takeWhile(owner -> owner.getKey().kind().equals(kind)
+                        && owner.getKey().endpoint().equals(endpoint))
+                .filter(owner -> targets.test(owner.getValue()))
+                .forEach(owner -> of(owner.getValue())
+                        .settledBody(owner.getKey())
+                        .ifPresent(body -> bodies.put(owner.getKey().name(), body)));
+        return bodies;
     }
 
     private void refuseOwned(ObjectKey key, TargetId owner) throws BackendException {

@@ -85,6 +85,12 @@ public interface SystemClient extends AutoCloseable {
     default void attach(ClientContext context) {}
 
     /**
+     * Refuses writes that an endpoint would accept and then not carry out as they are meant. Called before the first write of each change
+     * and repair, while no other target writes to the system. Changes nothing.
+     */
+    default void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {}
+
+    /**
      * Begins the writes of one change at an endpoint. Not called if there is nothing to write.
      *
      * @param transaction empty for a repair, and if the server does not say
