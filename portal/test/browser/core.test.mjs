@@ -27,6 +27,7 @@ function enterprise() {
   const berlin = all['onf-site:site'][0];
   for (const name of ['core-4g', 'core-5g']) berlin['connectivity-service'][name].endpoint = core.at;
   for (const upf of berlin.upf) delete upf['config-endpoint'];
+  berlin['device-group'][0]['traffic-class'] = 'best-effort'; // a default flow cannot have the class of video
   return { ...all, 'onf-site:site': [berlin] };
 }
 

@@ -100,19 +100,19 @@ class FaultsTest {
                     {"imsi-definition": {"mcc": "208", "mnc": "93", "enterprise": 1, "format": "CCCNNEEESSSSSSS"},
                      "connectivity-service": {"core-5g": {"endpoint": "%s"}},
                      "ip-domain": [{"ip-domain-id": "pool", "dnn": "internet", "subnet": "10.1.0.0/16"}]}""".formatted(chain.coreEndpoint(i)));
-            slice(operations, i, "always");
+            slice(operations, i, "always", 1);
             for (int round = 0; round < ROUNDS; round++) {
-                slice(operations, i, "orphan-" + round);
+                slice(operations, i, "orphan-" + round, 2 + round);
             }
         }
         commit(chain, operations, "begin");
     }
 
-    private static void slice(ArrayNode operations, int site, String name) {
+    private static void slice(ArrayNode operations, int site, String name, int sd) {
         operation(operations, "create", site(site) + "/device-group[device-group-id=" + name + "]", """
                 {"ip-domain": "pool", "mbr": {"uplink": "0", "downlink": "0"}, "traffic-class": "gold"}""");
         operation(operations, "create", site(site) + "/slice[slice-id=" + name + "]", """
-                {"sst": "1", "sd": "010203", "default-behavior": "ALLOW-ALL", "device-group": [{"device-group": "%s"}]}""".formatted(name));
+                {"sst": "1", "sd": "%x", "default-behavior": "ALLOW-ALL", "device-group": [{"device-group": "%s"}]}""".formatted(sd, name));
     }
 
     private static void deleteSlice(ArrayNode operations, int site, String name) {

@@ -353,11 +353,11 @@ class RestartsTest {
     private static String site(String name, String endpoint) {
         return """
                 {"site-id":"%1$s","imsi-definition":{"mcc":"208","mnc":"93","enterprise":1,"format":"CCCNNEEESSSSSSS"},%2$s
-                 "slice":[{"slice-id":"%1$s","sst":"1","sd":"010203","default-behavior":"ALLOW-ALL"}]}""".formatted(
-                        name,
-                        endpoint.isEmpty()
-                                ? ""
-                                : "\"connectivity-service\":{\"core-5g\":{\"endpoint\":\"" + endpoint + "\"}},");
+                 "upf":[{"upf-id":"one","address":"upf-%1$s","port":8805}],
+                 "slice":[{"slice-id":"%1$s","sst":"1","sd":"%3$x","upf":"one","default-behavior":"ALLOW-ALL"}]}""".formatted(
+                name,
+                endpoint.isEmpty() ? "" : "\"connectivity-service\":{\"core-5g\":{\"endpoint\":\"" + endpoint + "\"}},",
+                name.hashCode() & 0xffffff);
     }
 
     /** Makes a change that has to be applied, and answers what the history says of it at its target. */

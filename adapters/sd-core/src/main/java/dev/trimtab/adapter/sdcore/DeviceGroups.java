@@ -23,7 +23,7 @@ final class DeviceGroups {
         ConfigNode domain = site.entry("ip-domain", "ip-domain-id", group, "ip-domain");
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         imsis(site, group).forEach(body.putArray("imsis")::add);
-        body.put("ip-domain-name", domain.text("ip-domain-id")).put("site-info", site.text("site-id"));
+        body.put(Bodies.DOMAIN, domain.text("ip-domain-id")).put("site-info", site.text("site-id"));
         ObjectNode network = network(root, group, domain);
         body.putArray("ip-domains").add(network);
         body.set("ip-domain-expanded", network.deepCopy());
@@ -53,6 +53,10 @@ final class DeviceGroups {
         network.put("dnn", domain.text("dnn")).put("ue-ip-pool", domain.text("subnet"));
         domain.optionalText("dns-primary").ifPresent(address -> network.put("dns-primary", address));
         domain.optionalText("dns-secondary").ifPresent(address -> network.put("dns-secondary", address));
+        domain.notSent("dns-secondary", "SD-Core stores a second DNS server, and tells devices only the first.");
+        if (domain.optionalText("dns-primary").orElse("").contains(":")) {
+            domain.notSent("dns-primary", "SD-Core tells devices only of a DNS server with an IPv4 address.");
+        }
         if (!domain.optionalText("admin-status").orElse("ENABLE").equals("ENABLE")) {
             domain.notSent(
                     "admin-status", "SD-Core cannot disable an IP domain. Disable its groups in their slices instead.");

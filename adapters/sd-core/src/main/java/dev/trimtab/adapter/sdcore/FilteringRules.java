@@ -13,59 +13,92 @@ import java.util.Map;
 
 /**
  * What traffic of a slice passes: one rule for each endpoint of each application that the slice filters, then the rules that stand
- * for the slice's default behavior. An application without endpoints gives one rule for its whole address.
+ * for the slice's default behavior. An application without endpoints gives one rule for its whole address. {@link RuleRoom} splits wide
+ * ranges of ports.
  */
 final class FilteringRules {
     private static final BigInteger INT32_MAX = BigInteger.valueOf(Integer.MAX_VALUE);
     private static final Map<String, Integer> PROTOCOLS = Map.of("TCP", 6, "UDP", 17);
-    private static final String ANYWHERE = "0.0.0.0/0";
 
-    /** The rules of the default behavior come after every filter: the model's priorities end at 200. */
-    private static final int FIRST_DEFAULT_PRIORITY = 250;
+    /** Of equal priorities, those that deny come first. The sort is stable, so then they go by application. */
+    private static final Comparator<ConfigNode> ORDER = Comparator.<ConfigNode>comparingInt(
+                    filter -> filter.number("priority", 0))
+            .thenComparing(filter -> filter.isOn("allow"));
 
-    private FilteringRules() {}
+    private final ConfigNode root;
+    private final ObjectNode defaultClass;
 
-    static ArrayNode of(ConfigNode root, ConfigNode slice) throws UntranslatableException {
-        ArrayNode rules = JsonNodeFactory.instance.arrayNode();
-        List<ConfigNode> filters = new ArrayList<>(slice.list("filter", "application"));
-        filters.sort(Comparator.comparingInt(filter -> filter.number("priority", 0))); // stable: then by application
-        for (ConfigNode filter : filters) {
-            ConfigNode application = root.entry("onf-application:application", "application-id", filter, "application");
-            List<ConfigNode> endpoints = application.list("endpoint", "endpoint-id");
-            if (endpoints.isEmpty()) {
-                // No endpoint's rule has this name: identifiers have no underscore.
-                ObjectNode rule = rule(application.text("application-id") + "_all", filter, application);
-                rules.add(rule.set("traffic-class", TrafficClasses.unnamed()));
-            }
-            for (ConfigNode endpoint : endpoints) {
-                rules.add(rule(root, filter, application, endpoint));
-            }
-        }
-        return rules.addAll(defaults(slice));
+    /** @param defaultClass for the traffic that has no class of its own */
+    FilteringRules(ConfigNode root, ObjectNode defaultClass) {
+        this.root = root;
+        this.defaultClass = defaultClass;
     }
 
-    private static ObjectNode rule(ConfigNode root, ConfigNode filter, ConfigNode application, ConfigNode endpoint)
+    ArrayNode of(ConfigNode slice) throws UntranslatableException {
+        List<ObjectNode> rules = new ArrayList<>();
+        for (ConfigNode filter :
+                slice.list("filter", "application").stream().sorted(ORDER).toList()) {
+            rules.addAll(ofFilter(filter));
+        }
+        rules.addAll(defaults(slice));
+        return Rules.distinct(rules);
+    }
+
+    static ConfigNode application(ConfigNode root, ConfigNode filter) throws UntranslatableException {
+        return root.entry("onf-application:application", "application-id", filter, "application");
+    }
+
+    /** The name of an endpoint's rule, before {@link Rules#distinct}. */
+    static String name(ConfigNode application, ConfigNode endpoint) {
+        return application.key("application-id") + "-" + endpoint.key("endpoint-id");
+    }
+
+    private List<ObjectNode> ofFilter(ConfigNode filter) throws UntranslatableException {
+        ConfigNode application = application(root, filter);
+        if (!Networks.isReachable(application.text("address"))) {
+            String reason =
+                    "SD-Core carries IPv4 only, and no such packet goes to the application's address. It gets no rule.";
+            filter.notSent(reason);
+            application.notSent(reason);
+            return List.of();
+        }
+        List<ObjectNode> rules = new ArrayList<>();
+        for (ConfigNode endpoint : application.list("endpoint", "endpoint-id")) {
+            rules.add(rule(filter, application, endpoint));
+        }
+        // No endpoint's rule has this name: identifiers have no underscore.
+        return rules.isEmpty()
+                ? List.of(rule(application.text("application-id") + "_all", filter, application))
+                : rules;
+    }
+
+    private ObjectNode rule(ConfigNode filter, ConfigNode application, ConfigNode endpoint)
             throws UntranslatableException {
-        String name = application.text("application-id") + "-" + endpoint.text("endpoint-id");
-        int firstPort = endpoint.number("port-start");
-        ObjectNode rule = rule(name, filter, application);
-        rule.put("dest-port-start", firstPort)
-                .put("dest-port-end", endpoint.number("port-end", firstPort))
+        int first = endpoint.number("port-start");
+        int last = endpoint.number("port-end", first);
+        if (last == 0) {
+            endpoint.differs("port-start", "every port", "SD-Core takes port 0 for every port.");
+        }
+        ObjectNode rule = rule(name(application, endpoint), filter, application);
+        // Nothing listens at port 0, and all ports need one rule only.
+        rule.put(Rules.START, first == 1 && last == Rules.LAST_PORT ? 0 : first)
+                .put(Rules.END, last)
                 .put("protocol", PROTOCOLS.get(endpoint.text("protocol")));
         ConfigNode mbr = endpoint.container("mbr");
         putBitrate(rule, "app-mbr-uplink", mbr, "uplink");
         putBitrate(rule, "app-mbr-downlink", mbr, "downlink");
-        rule.put("bitrate-unit", "bps").set("traffic-class", TrafficClasses.named(root, endpoint));
-        return rule;
+        if (endpoint.has("traffic-class")) {
+            rule.set("traffic-class", TrafficClasses.named(root, endpoint));
+        }
+        return rule.put("bitrate-unit", "bps");
     }
 
-    private static ObjectNode rule(String name, ConfigNode filter, ConfigNode application)
-            throws UntranslatableException {
+    private ObjectNode rule(String name, ConfigNode filter, ConfigNode application) throws UntranslatableException {
         return rule(
                 name,
                 filter.number("priority", 0),
                 filter.isOn("allow") ? "permit" : "deny",
-                application.text("address"));
+                Networks.spelled(application.text("address")));
     }
 
     /** The webconsole holds these in 32 bits and cuts what is larger; a promise it would break is refused here. */
@@ -76,35 +109,34 @@ final class FilteringRules {
         }
     }
 
-    private static List<ObjectNode> defaults(ConfigNode slice) throws UntranslatableException {
+    private List<ObjectNode> defaults(ConfigNode slice) throws UntranslatableException {
         String behavior = slice.text("default-behavior");
         return switch (behavior) {
-            case "ALLOW-ALL" -> List.of(standing("ALLOW-ALL", 0, "permit", ANYWHERE));
-            case "DENY-ALL" -> List.of(standing("DENY-ALL", 0, "deny", ANYWHERE));
+            case "ALLOW-ALL" -> List.of(standing("ALLOW-ALL", 0, "permit", Networks.ANYWHERE));
+            case "DENY-ALL" -> List.of(standing("DENY-ALL", 0, "deny", Networks.ANYWHERE));
             case "ALLOW-PUBLIC" ->
                 List.of(
                         standing("DENY-CLASS-A", 0, "deny", "10.0.0.0/8"),
                         standing("DENY-CLASS-B", 1, "deny", "172.16.0.0/12"),
                         standing("DENY-CLASS-C", 2, "deny", "192.168.0.0/16"),
-                        standing("ALLOW-ALL", 3, "permit", ANYWHERE));
+                        standing("ALLOW-ALL", 3, "permit", Networks.ANYWHERE));
             default ->
                 throw new UntranslatableException(
                         slice.path().child("default-behavior"), behavior, "is not a behavior SD-Core has rules for");
         };
     }
 
-    private static ObjectNode standing(String name, int order, String action, String network) {
-        ObjectNode rule = rule(name, FIRST_DEFAULT_PRIORITY + order, action, network);
-        rule.set("traffic-class", TrafficClasses.of("", 9, 6, 0, 0));
-        return rule;
+    private ObjectNode standing(String name, int order, String action, String network) {
+        return rule(name, Rules.FIRST_DEFAULT_PRIORITY + order, action, network);
     }
 
-    private static ObjectNode rule(String name, int priority, String action, String network) {
+    private ObjectNode rule(String name, int priority, String action, String network) {
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("rule-name", name)
-                .put("priority", priority)
+                .put(Rules.NAME, name)
+                .put(Rules.PRIORITY, priority)
                 .put("action", action)
-                .put("endpoint", network);
+                .put("endpoint", network)
+                .set("traffic-class", defaultClass);
     }
 }

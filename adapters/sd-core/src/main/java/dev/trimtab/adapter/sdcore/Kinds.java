@@ -14,12 +14,16 @@ final class Kinds {
     /** A user plane can only be told. */
     static final ObjectKind USER_PLANE_SLICE = new ObjectKind(3, "user plane slice", false);
 
-    static final List<ObjectKind> ALL = List.of(DEVICE_GROUP, NETWORK_SLICE, USER_PLANE_SLICE);
+    /** Who may be registered at an AMF; see {@link Registrations}. */
+    static final ObjectKind REGISTRATIONS = new ObjectKind(4, "registrations", false);
+
+    static final List<ObjectKind> ALL = List.of(DEVICE_GROUP, NETWORK_SLICE, USER_PLANE_SLICE, REGISTRATIONS);
 
     private static final Map<ObjectKind, String> PATHS = Map.of(
             DEVICE_GROUP, "/v1/device-group",
             NETWORK_SLICE, "/v1/network-slice",
-            USER_PLANE_SLICE, "/v1/config/network-slices");
+            USER_PLANE_SLICE, "/v1/config/network-slices",
+            REGISTRATIONS, "/namf-oam/v1/purge-ue-context");
 
     private Kinds() {}
 

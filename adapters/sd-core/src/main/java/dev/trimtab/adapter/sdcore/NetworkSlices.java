@@ -15,12 +15,15 @@ final class NetworkSlices {
             throws UntranslatableException {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.set("slice-id", sliceId(slice));
-        ArrayNode names = body.putArray("site-device-group");
+        ArrayNode names = body.putArray(Bodies.GROUPS);
         for (ConfigNode group : groups) {
             names.add(group.text("device-group-id"));
         }
         body.set("site-info", siteInfo(site, slice));
-        body.set("application-filtering-rules", FilteringRules.of(root, slice));
+        ObjectNode defaultClass = groups.isEmpty()
+                ? TrafficClasses.ofDefaultFlow()
+                : TrafficClasses.ofDefaultFlow(TrafficClasses.named(root, groups.getFirst()));
+        body.set(Bodies.RULES, new FilteringRules(root, defaultClass).of(slice));
         return body;
     }
 

@@ -49,11 +49,13 @@ final class NotSent {
                         "/traffic-class",
                         "/site/connectivity-service/core-4g",
                         "/site/connectivity-service/core-5g",
+                        "/site/connectivity-service/core-5g/amf-endpoint",
                         "/site/imsi-definition",
                         "/site/small-cell",
                         "/site/upf",
                         "/site/upf/address",
                         "/site/upf/port",
+                        "/site/upf/ue-pool",
                         "/site/ip-domain")
                 .ifUnused("It is not enabled in a slice at a core.", "/site/device-group")
                 .ifUnused("It has no SIM card, or is not enabled in a group of a slice at a core.", "/site/device")

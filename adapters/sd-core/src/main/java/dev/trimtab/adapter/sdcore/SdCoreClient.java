@@ -1,10 +1,13 @@
 package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
+import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -27,11 +31,20 @@ final class SdCoreClient implements SystemClient {
     private final JsonHttp http;
     private final Subscribers subscribers;
     private final ProvisioningTime provisioning;
+    private final CoreObjects objects;
+    private final Registrations registrations;
 
     SdCoreClient(JsonHttp http, Subscribers subscribers, Duration timeoutPerSubscriber) {
         this.http = http;
         this.subscribers = subscribers;
         this.provisioning = new ProvisioningTime(http, timeoutPerSubscriber);
+        this.objects = new CoreObjects(http);
+        this.registrations = new Registrations(http, objects);
+    }
+
+    @Override
+    public void attach(ClientContext context) {
+        objects.attach(context);
     }
 
     @Override
@@ -40,22 +53,61 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
+    public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
+        new CoreCheck(objects, endpoint, puts, deletes).run();
+    }
+
+    @Override
+    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+            throws BackendException {
+        String text = CorePreview.of(objects, endpoint, puts, deletes);
+        try {
+            check(endpoint, puts, deletes);
+            return Optional.of(text);
+        } catch (BackendUnavailableException e) {
+            return Optional.of(text + "Not compared with the other slices of the core: " + e.reason() + "\n");
+        }
+    }
+
+    @Override
     public void put(WantedObject object, boolean isKnown) throws BackendException {
         ObjectKey key = object.key();
+        if (key.kind().equals(Kinds.REGISTRATIONS)) {
+            registrations.put(key, object.body());
+            return;
+        }
         http.forgetUnanswered(Kinds.uri(key));
         Duration longer = provisioning.ofWrite(object, isKnown);
         if (key.kind().equals(Kinds.NETWORK_SLICE)) {
             Inventory.register(http, object, longer);
+            if (isKnown) {
+                leaveOldNetwork(object, longer);
+            }
         }
+        write(key, object.body(), isKnown, longer);
+        provisioning.noteHeld(key, object.body());
+        subscribers.noteWritten(key.endpoint(), Bodies.imsis(object.body()));
+    }
+
+    /** The core removes the records under a slice's MCC and MNC only when the slice loses its groups, not when it gets other codes. */
+    private void leaveOldNetwork(WantedObject slice, Duration longer) throws BackendException {
+        JsonNode held = objects.read(slice.key()).orElse(MissingNode.getInstance());
+        if (!Bodies.groups(held).isEmpty() && !Bodies.plmn(held).equals(Bodies.plmn(slice.body()))) {
+            ObjectNode empty = slice.body().deepCopy();
+            empty.putArray(Bodies.GROUPS);
+            write(slice.key(), empty, true, longer);
+        }
+    }
+
+    private void write(ObjectKey key, JsonNode body, boolean isKnown, Duration longer) throws BackendException {
         boolean isReplaced = isKnown && key.kind().isReadable();
-        Answer answer = http.sendSlow(isReplaced ? "PUT" : "POST", Kinds.uri(key), object.body(), longer);
+        Answer answer = http.sendSlow(isReplaced ? "PUT" : "POST", Kinds.uri(key), body, longer);
         if (isReplaced && (answer.status() == 404 || answer.status() == 405)) {
-            answer = http.sendSlow("POST", Kinds.uri(key), object.body(), longer);
+            answer = http.sendSlow("POST", Kinds.uri(key), body, longer);
         } else if (!isReplaced && answer.status() == 409 && key.kind().isReadable()) {
-            answer = http.sendSlow("PUT", Kinds.uri(key), object.body(), longer);
+            answer = http.sendSlow("PUT", Kinds.uri(key), body, longer);
         }
         answer.orRefuse(key.toString());
-        provisioning.noteHeld(key, object.body());
     }
 
     @Override
@@ -64,7 +116,16 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
+    public boolean canDelete(ObjectKind kind) {
+        return !kind.equals(Kinds.USER_PLANE_SLICE);
+    }
+
+    @Override
     public void delete(ObjectKey key) throws BackendException {
+        if (key.kind().equals(Kinds.REGISTRATIONS)) {
+            registrations.put(key, MissingNode.getInstance());
+            return;
+        }
         Answer answer = http.sendSlow("DELETE", Kinds.uri(key), null, provisioning.ofDelete(key));
         if (answer.status() != 404) {
             answer.orRefuse(key.toString());
@@ -78,23 +139,14 @@ final class SdCoreClient implements SystemClient {
         Map<ObjectKey, JsonNode> held = new HashMap<>();
         for (ObjectKey key : keys) {
             if (!names.containsKey(key.kind())) {
-                names.put(key.kind(), names(core, key.kind()));
+                names.put(key.kind(), objects.names(core, key.kind()));
             }
             if (names.getOrDefault(key.kind(), Set.of()).contains(key.name())) {
-                Answer answer = http.send("GET", Kinds.uri(key), null);
-                if (answer.status() != 404) {
-                    held.put(key, answer.orRefuse(key.toString()).json());
-                }
+                objects.read(key).ifPresent(body -> held.put(key, body));
             }
         }
         held.forEach(provisioning::noteHeld);
         return held;
-    }
-
-    private Set<String> names(URI core, ObjectKind kind) throws BackendException {
-        URI uri = Kinds.uri(core, kind);
-        JsonNode names = http.send("GET", uri, null).orRefuse(uri.toString()).json();
-        return names.valueStream().map(JsonNode::asText).collect(Collectors.toSet());
     }
 
     @Override

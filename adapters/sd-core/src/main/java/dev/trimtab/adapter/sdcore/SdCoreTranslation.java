@@ -17,10 +17,13 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -39,17 +42,21 @@ public final class SdCoreTranslation implements Translation {
     /** The target's adapters; some of them send what SD-Core's does not. */
     private final Set<String> adapters;
 
+    /** The target's name; sites of several targets may have one name and one AMF. */
+    private final String owner;
+
     public SdCoreTranslation() {
-        this(Set.of());
+        this("", Set.of());
     }
 
-    private SdCoreTranslation(Set<String> adapters) {
+    private SdCoreTranslation(String owner, Set<String> adapters) {
+        this.owner = owner;
         this.adapters = adapters;
     }
 
     @Override
     public Translation forTarget(TargetId target, Set<String> adapters) {
-        return new SdCoreTranslation(adapters);
+        return new SdCoreTranslation(target.value(), adapters);
     }
 
     @Override
@@ -60,6 +67,7 @@ public final class SdCoreTranslation implements Translation {
     @Override
     public void translate(ConfigNode configuration, ConfigNode site, Wanted wanted) {
         NotSent.ofSite(site);
+        Map<URI, Set<String>> admitted = new HashMap<>();
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             try {
                 NotSent.ofIsolation(slice);
@@ -71,12 +79,29 @@ public final class SdCoreTranslation implements Translation {
                     NotSent.ofSliceWithoutCore(site, slice, groups(site, slice));
                 }
                 if (home.isPresent()) {
-                    new SliceTranslation(configuration, site, slice, home.get(), wanted, adapters)
+                    Set<String> imsis = new SliceTranslation(configuration, site, slice, home.get(), wanted, adapters)
                             .translate(core.isPresent());
+                    admitted.computeIfAbsent(home.get(), _ -> new TreeSet<>()).addAll(imsis);
                 }
             } catch (UntranslatableException e) {
                 wanted.refuse(places(site, slice), e);
             }
+        }
+        admitted.forEach((core, imsis) -> addRegistrations(site, core, imsis, wanted));
+    }
+
+    /** Only for the site's 5G core, if the site names its AMF. */
+    private void addRegistrations(ConfigNode site, URI core, Set<String> imsis, Wanted wanted) {
+        ConfigNode service = site.container("connectivity-service").container("core-5g");
+        try {
+            if (service.has(Registrations.ENDPOINT)
+                    && endpoint(service, "endpoint").equals(Optional.of(core))) {
+                URI amf = endpoint(service, Registrations.ENDPOINT).orElseThrow();
+                var key = new ObjectKey(Kinds.REGISTRATIONS, amf, owner + "/" + site.key("site-id"));
+                wanted.add(new WantedObject(key, core, service.path(), Registrations.body(core, imsis)));
+            }
+        } catch (UntranslatableException e) {
+            wanted.refuse(core, e);
         }
     }
 
@@ -84,6 +109,10 @@ public final class SdCoreTranslation implements Translation {
     public void combine(Combination all) {
         SharedInventory.settle(all);
         SliceMeters.settle(all);
+        Collisions.tell(all);
+        SharedBySlice.settle(all);
+        RuleRoom.settle(all);
+        LiveSessions.tell(all);
     }
 
     @Override
@@ -115,8 +144,13 @@ public final class SdCoreTranslation implements Translation {
             Wanted wanted,
             Set<String> adapters) {
 
-        /** @param hasCore whether home is a core; it is the user plane otherwise */
-        void translate(boolean hasCore) {
+        /**
+         * Answers the IMSIs that the slice admits.
+         *
+         * @param hasCore whether home is a core; it is the user plane otherwise
+         */
+        Set<String> translate(boolean hasCore) {
+            Set<String> imsis = new HashSet<>();
             places(site, slice).forEach(place -> wanted.serve(home, place));
             try {
                 List<ConfigNode> groups = groups(site, slice);
@@ -124,7 +158,9 @@ public final class SdCoreTranslation implements Translation {
                     for (ConfigNode group : groups) {
                         ObjectNode body = DeviceGroups.body(configuration, site, group);
                         add(Kinds.DEVICE_GROUP, home, group.text("device-group-id"), group, body);
+                        imsis.addAll(Bodies.imsis(body));
                     }
+                    OwnPools.tell(site, slice, groups);
                     add(Kinds.NETWORK_SLICE, home, NetworkSlices.body(configuration, site, slice, groups));
                 }
                 Optional<URI> userPlane = userPlane(site, slice);
@@ -142,6 +178,7 @@ public final class SdCoreTranslation implements Translation {
             } catch (UntranslatableException e) {
                 wanted.refuse(home, e);
             }
+            return imsis;
         }
 
         private void add(ObjectKind kind, URI endpoint, ObjectNode body) throws UntranslatableException {
@@ -188,6 +225,7 @@ public final class SdCoreTranslation implements Translation {
             return Optional.empty();
         }
         String text = holder.text(leaf).replaceFirst("/+$", "");
+        Path path = holder.path().child(leaf.replaceFirst(".*:", ""));
         try {
             URI endpoint = new URI(text);
             if (endpoint.getHost() != null
@@ -195,13 +233,17 @@ public final class SdCoreTranslation implements Translation {
                 return Optional.of(endpoint);
             }
         } catch (URISyntaxException e) {
-            throw new UntranslatableException(holder.path().child(leaf), text, "is not a URI: " + e.getReason());
+            throw new UntranslatableException(path, text, "is not a URI: " + e.getReason());
         }
-        throw new UntranslatableException(holder.path().child(leaf), text, "is not the address of an HTTP server");
+        throw new UntranslatableException(path, text, "is not the address of an HTTP server");
+    }
+
+    static boolean isName(String name) {
+        return NAME.matcher(name).matches();
     }
 
     static void checkName(Path path, String name) throws UntranslatableException {
-        if (!NAME.matcher(name).matches()) {
+        if (!isName(name)) {
             throw new UntranslatableException(
                     path, name, "SD-Core takes names of two characters or more of [a-zA-Z0-9-_]");
         }

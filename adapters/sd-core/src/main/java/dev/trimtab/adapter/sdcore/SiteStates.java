@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** What the cores say of their subscribers, as state of the sites of an enterprise. */
 final class SiteStates {
@@ -39,7 +40,7 @@ final class SiteStates {
         var states = new SiteStates(reports);
         List<ConfigNode> sites = configuration.list(SITES, "site-id");
         for (ConfigNode site : sites) {
-            states.owned.addAll(imsis(site).values());
+            states.owned.addAll(Origins.imsis(site).values());
             ImsiFormat.of(site.container("imsi-definition")).ifPresent(states.formats::add);
         }
         ObjectNode state = JsonNodeFactory.instance.objectNode();
@@ -51,12 +52,19 @@ final class SiteStates {
     private ObjectNode site(ConfigNode site) {
         Map<String, JsonNode> subscribers = subscribers(site);
         ObjectNode state = JsonNodeFactory.instance.objectNode().put("site-id", site.key("site-id"));
+        Map<String, Set<String>> subnets = subnets(site);
         ArrayNode devices = state.putArray("device");
-        imsis(site).forEach((device, imsi) -> {
+        Origins.imsis(site).forEach((device, imsi) -> {
             JsonNode subscriber = subscribers.get(imsi);
             if (subscriber != null) {
                 ObjectNode seen = devices.addObject().put("device-id", device).putObject("state");
                 copy(subscriber, seen, "ip-address", "connected", "last-connected");
+                if (subscriber.has(Subscribers.REASON)) {
+                    seen.set("trimtab-subscribers:reason", subscriber.path(Subscribers.REASON));
+                }
+                if (isOutside(subscriber, subnets.getOrDefault(device, Set.of()))) {
+                    seen.put("trimtab-subscribers:outside-domain", true);
+                }
             }
         });
         countConnected(site, subscribers, state);
@@ -74,9 +82,37 @@ final class SiteStates {
         return state;
     }
 
+    /** The subnets that each device is to get its address from. */
+    private static Map<String, Set<String>> subnets(ConfigNode site) {
+        Map<String, String> ofDomains = new HashMap<>();
+        site.list("ip-domain", "ip-domain-id")
+                .forEach(domain -> domain.optionalText("subnet")
+                        .ifPresent(subnet -> ofDomains.put(domain.key("ip-domain-id"), subnet)));
+        Set<String> used = site.list("slice", "slice-id").stream()
+                .flatMap(slice -> enabled(slice, "device-group", "device-group").stream())
+                .collect(Collectors.toSet());
+        Map<String, Set<String>> subnets = new HashMap<>();
+        for (ConfigNode group : site.list("device-group", "device-group-id")) {
+            String subnet = ofDomains.get(group.optionalText("ip-domain").orElse(""));
+            if (subnet != null && used.contains(group.key("device-group-id"))) {
+                enabled(group, "device", "device-id")
+                        .forEach(device -> subnets.computeIfAbsent(device, _ -> new HashSet<>())
+                                .add(subnet));
+            }
+        }
+        return subnets;
+    }
+
+    private static boolean isOutside(JsonNode subscriber, Set<String> subnets) {
+        String address = subscriber.path("ip-address").asText();
+        return !subnets.isEmpty()
+                && !subscriber.path(Subscribers.SESSION).asText().isEmpty()
+                && subnets.stream().noneMatch(subnet -> OwnPools.contains(subnet, address));
+    }
+
     /** A slice of whose devices the cores tell nothing gets no number. */
     private static void countConnected(ConfigNode site, Map<String, JsonNode> subscribers, ObjectNode state) {
-        Map<String, String> imsis = imsis(site);
+        Map<String, String> imsis = Origins.imsis(site);
         Map<String, List<String>> members = new HashMap<>();
         site.list("device-group", "device-group-id")
                 .forEach(group -> members.put(group.key("device-group-id"), enabled(group, "device", "device-id")));
@@ -144,17 +180,5 @@ final class SiteStates {
         } catch (UntranslatableException e) {
             return Optional.empty(); // the slices of the site say so
         }
-    }
-
-    /** The IMSI of each device that has a SIM card with one. */
-    private static Map<String, String> imsis(ConfigNode site) {
-        Map<String, String> cards = new HashMap<>();
-        site.list("sim-card", "sim-id")
-                .forEach(card -> card.optionalText("imsi").ifPresent(imsi -> cards.put(card.key("sim-id"), imsi)));
-        Map<String, String> imsis = new TreeMap<>();
-        for (ConfigNode device : site.list("device", "device-id")) {
-            device.optionalText("sim-card").map(cards::get).ifPresent(imsi -> imsis.put(device.key("device-id"), imsi));
-        }
-        return imsis;
     }
 }

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A core's report is an object with a member for each IMSI: {@code first-seen}; {@code connected}, {@code Yes}, {@code Idle} or
  * {@code No}; {@code ip-address} with its {@code session}; {@code last-connected}, when the device connected or left last; and
- * {@code served}, whether a group of some enterprise has the subscriber.
+ * {@code served}, whether a group of some enterprise has the subscriber; and a {@code reason} where the core does not tell all of this.
  */
 final class Subscribers {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,13 +43,18 @@ final class Subscribers {
 
     static final String SERVED = "served";
 
-    /** The session that the address is of, so that it is asked for once. */
-    private static final String SESSION = "session";
+    static final String REASON = "reason";
+
+    /** The session that the address is of, so that it is asked for once; empty if the address is of none that exists. */
+    static final String SESSION = "session";
 
     private final JsonHttp http;
     private final Clock clock;
     private final DurableFile file;
     private final ObjectNode reports;
+
+    /** Whom each core has served since their group was written. */
+    private final Map<URI, Set<String>> seen = new ConcurrentHashMap<>();
 
     private Subscribers(JsonHttp http, Clock clock, DurableFile file, ObjectNode reports) {
         this.http = http;
@@ -66,8 +72,8 @@ final class Subscribers {
     }
 
     /**
-     * The IMSIs of the subscribers who are in no network: the core knows their SIM keys, but learned them after their group. None, when
-     * the core does not tell.
+     * The IMSIs of the subscribers who are in no network: the core knows their SIM keys, but learned them after their group, or
+     * has dropped them when they left the group of another target. None, when the core does not tell.
      */
     Set<String> unserved(URI core) throws BackendException {
         Set<String> unserved = new HashSet<>();
@@ -75,8 +81,16 @@ final class Subscribers {
         for (JsonNode subscriber : list(core)) {
             (subscriber.path("plmnID").asText().isEmpty() ? unserved : served).add(imsi(subscriber.path("ueId")));
         }
+        Set<String> earlier = seen.computeIfAbsent(core, _ -> ConcurrentHashMap.newKeySet());
+        unserved.addAll(earlier);
+        earlier.addAll(served);
         unserved.removeAll(served);
         return unserved;
+    }
+
+    /** A group with these members was written. Who is not served now has no SIM keys. */
+    void noteWritten(URI core, Set<String> imsis) {
+        seen.getOrDefault(core, new HashSet<>()).removeAll(imsis);
     }
 
     private JsonNode list(URI core) throws BackendException {
@@ -91,7 +105,8 @@ final class Subscribers {
         } catch (BackendException e) {
             log.atDebug().addKeyValue("reason", e.reason()).log("core does not report");
             JsonNode last = before(core).deepCopy();
-            last.forEach(subscriber -> ((ObjectNode) subscriber).remove("connected"));
+            last.forEach(subscriber ->
+                    ((ObjectNode) subscriber).put(REASON, e.reason()).remove("connected"));
             return last;
         }
     }
@@ -106,8 +121,8 @@ final class Subscribers {
                 served.add(imsi);
             }
         }
-        Optional<Map<String, JsonNode>> registered = registered(core);
-        registered.ifPresent(contexts -> known.addAll(contexts.keySet()));
+        Registered registered = registered(core);
+        known.addAll(registered.contexts().keySet());
         JsonNode before = before(core);
         ObjectNode now = JsonNodeFactory.instance.objectNode();
         var sessions = new Sessions(core);
@@ -118,30 +133,23 @@ final class Subscribers {
                         .addKeyValue("imsi", imsi)
                         .log("subscriber left out of the reports: an IMSI has 14 or 15 digits");
             }
-            var context = Optional.ofNullable(registered.orElse(Map.of()).get(imsi));
             now.set(
                     imsi,
-                    subscriber(sessions, before.path(imsi), registered.isPresent(), context)
-                            .put(SERVED, served.contains(imsi)));
+                    subscriber(sessions, before.path(imsi), registered, imsi).put(SERVED, served.contains(imsi)));
         }
         keep(core, now);
         return now;
     }
 
-    /**
-     * One subscriber.
-     *
-     * @param isTold whether the core says who is registered
-     * @param context what the core has of a registered subscriber
-     */
-    private ObjectNode subscriber(Sessions sessions, JsonNode before, boolean isTold, Optional<JsonNode> context) {
+    private ObjectNode subscriber(Sessions sessions, JsonNode before, Registered registered, String imsi) {
         String time = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
         ObjectNode now = JsonNodeFactory.instance
                 .objectNode()
                 .put("first-seen", before.path("first-seen").asText(time));
-        if (!isTold) {
-            return now;
+        if (!registered.problem().isEmpty()) {
+            return now.put(REASON, registered.problem());
         }
+        Optional<JsonNode> context = Optional.ofNullable(registered.contexts().get(imsi));
         String connected = context.map(Subscribers::connected).orElse("No");
         now.put("connected", connected);
         String session = context.map(Subscribers::session).orElse("");
@@ -151,6 +159,9 @@ final class Subscribers {
                         : sessions.address(session);
         address.ifPresent(last -> now.put("ip-address", last));
         now.put(SESSION, address.isPresent() ? session : "");
+        if (address.isEmpty() && !session.isEmpty()) {
+            now.put(REASON, sessions.problem);
+        }
         boolean isSame = connected.equals(before.path("connected").asText("No"));
         Optional<String> last = isSame ? text(before, "last-connected") : Optional.of(time);
         last.ifPresent(moment -> now.put("last-connected", moment));
@@ -165,19 +176,37 @@ final class Subscribers {
         return context.path("CmState").asText().equals("CONNECTED") ? "Yes" : "Idle";
     }
 
-    /** Who is registered, by IMSI; empty if the core cannot ask its network functions. */
-    private Optional<Map<String, JsonNode>> registered(URI core) {
+    /**
+     * Who is registered.
+     *
+     * @param contexts by IMSI
+     * @param problem why the core does not tell; empty if it does
+     */
+    private record Registered(Map<String, JsonNode> contexts, String problem) {}
+
+    private Registered registered(URI core) {
         try {
-            Answer answer = http.send("GET", api(core, "registered-ue-context"), null);
-            if (!answer.isSuccess()) {
-                return Optional.empty();
-            }
+            URI uri = api(core, "registered-ue-context");
             Map<String, JsonNode> contexts = new HashMap<>();
-            answer.json().forEach(context -> contexts.put(imsi(context.path("Supi")), context));
-            return Optional.of(contexts);
+            http.send("GET", uri, null)
+                    .orRefuse(uri.toString())
+                    .json()
+                    .forEach(context -> contexts.put(imsi(context.path("Supi")), context));
+            return new Registered(contexts, "");
         } catch (BackendException e) {
-            return Optional.empty();
+            return new Registered(
+                    Map.of(),
+                    problem(
+                            "who is connected",
+                            e,
+                            "The webconsole has to reach the AMF: set the AMF's registerIPv4 to an address, not a name."));
         }
+    }
+
+    /** @param help for a webconsole that answers, but cannot ask the network function */
+    private static String problem(String question, BackendException e, String help) {
+        boolean isPassedOn = e instanceof BackendUnavailableException unavailable && !unavailable.isSilence();
+        return "The core does not say " + question + ": " + e.reason() + (isPassedOn ? ". " + help : "");
     }
 
     private static String session(JsonNode context) {
@@ -188,6 +217,9 @@ final class Subscribers {
     private final class Sessions {
         private final URI core;
         private boolean isSilent;
+
+        /** Why the last address was not found. */
+        private String problem = "";
 
         Sessions(URI core) {
             this.core = core;
@@ -200,8 +232,11 @@ final class Subscribers {
             }
             try {
                 Answer answer = http.send("GET", api(core, "ue-pdu-session-info/" + session), null);
-                return answer.isSuccess() ? text(answer.json(), "PDUAddress") : Optional.empty();
+                problem = "The core names no address for the device's session.";
+                return text(answer.orRefuse("the question").json(), "PDUAddress");
             } catch (BackendException e) {
+                problem = problem(
+                        "which address the device has", e, "The webconsole finds only an SMF that announces nsmf-oam.");
                 isSilent = e instanceof BackendUnavailableException unavailable && unavailable.isSilence();
                 return Optional.empty();
             }

@@ -74,7 +74,9 @@ class AccountingTest {
         boolean isRefused = remarks.stream().anyMatch(remark -> remark.status() == Remark.Status.REFUSED);
         boolean isExplained = remarks.stream()
                 .anyMatch(remark -> isAbout(remark, schema) && remark.reason().endsWith("."));
-        if (!isRefused && !isExplained) {
+        if (schema.equals("/site/upf/ue-pool")) { // it is there for the accounting
+            assertThat(remarks).anyMatch(remark -> remark.path().toString().endsWith("/subnet"));
+        } else if (!isRefused && !isExplained) {
             assertThat(Translations.translate(TRANSLATION, enterprise)).isNotEqualTo(before);
         }
     }
@@ -143,7 +145,7 @@ class AccountingTest {
                 .put("priority-traffic-rule-id", "first");
 
         assertThat(notSent())
-                .filteredOn(path -> path.contains("=video]"))
+                .filteredOn(path -> path.contains("slice-id=video]") && !path.contains("/filter"))
                 .containsExactlyInAnyOrder(
                         "/site[site-id=berlin]/slice[slice-id=video]/xapp/rrm-min",
                         "/site[site-id=berlin]/slice[slice-id=video]/priority-traffic-rule[priority-traffic-rule-id=first]");

@@ -296,11 +296,12 @@ class SdCoreTranslationTest {
     }
 
     @Test
-    void anEndpointWithoutTrafficClassGetsOneWithoutName() throws Exception {
+    void anEndpointWithoutTrafficClassGetsThatOfTheSlicesGroups() throws Exception {
+        at("/onf-traffic-class:traffic-class/1").put("qci", 7);
         at(RTSP).remove("traffic-class");
 
         assertThat(rule("video-wall-rtsp").path("traffic-class"))
-                .isEqualTo(JSON.readTree("{\"name\":\"\",\"qci\":9,\"arp\":9,\"pdb\":300,\"pelr\":6}"));
+                .isEqualTo(JSON.readTree("{\"name\":\"default_video\",\"qci\":7,\"arp\":4,\"pdb\":150,\"pelr\":3}"));
     }
 
     @ParameterizedTest

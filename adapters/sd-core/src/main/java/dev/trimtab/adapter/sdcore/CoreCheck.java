@@ -1,0 +1,149 @@
+package dev.trimtab.adapter.sdcore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Refuses one change that a core would accept and then not enforce. It judges by what the core has, so it also sees other targets and
+ * what was made by hand. What is there already may stay, and is written again as often as needed. Source: ADR 82.
+ */
+final class CoreCheck {
+    private static final JsonNode NOTHING = MissingNode.getInstance();
+
+    private final CoreObjects objects;
+    private final URI core;
+    private final List<WantedObject> puts;
+    private final List<ObjectKey> deletes;
+    private final Map<String, JsonNode> acceptedSlices;
+    private final Map<String, JsonNode> acceptedGroups;
+    private final Set<String> reasons = new LinkedHashSet<>();
+
+    CoreCheck(CoreObjects objects, URI core, List<WantedObject> puts, List<ObjectKey> deletes) {
+        this.objects = objects;
+        this.core = core;
+        this.puts = puts;
+        this.deletes = deletes;
+        this.acceptedSlices = objects.accepted(core, Kinds.NETWORK_SLICE);
+        this.acceptedGroups = objects.accepted(core, Kinds.DEVICE_GROUP);
+    }
+
+    /** Asks the core only if a slice or the members of a group change. */
+    void run() throws BackendException {
+        boolean gainsMembers = puts(Kinds.DEVICE_GROUP).stream()
+                .anyMatch(group -> !gained(group, acceptedGroups).isEmpty());
+        if (!gainsMembers && puts(Kinds.NETWORK_SLICE).isEmpty()) {
+            return;
+        }
+        Map<String, JsonNode> held = objects.all(core, Kinds.NETWORK_SLICE, Map.of());
+        Map<String, JsonNode> after = after(Kinds.NETWORK_SLICE, held);
+        checkSlices(held, after);
+        if (gainsMembers) {
+            checkMembers(after.values());
+        }
+        if (!reasons.isEmpty()) {
+            throw new BackendRefusedException(String.join("; ", reasons));
+        }
+    }
+
+    private void checkSlices(Map<String, JsonNode> held, Map<String, JsonNode> after) {
+        Set<String> twice = Collisions.twice(after.values().stream().map(Bodies::snssai));
+        Map<String, JsonNode> before = new HashMap<>(held);
+        int needed = RuleRoom.count(after.values().stream());
+        boolean hasNewRange = false;
+        for (WantedObject slice : puts(Kinds.NETWORK_SLICE)) {
+            String name = slice.key().name();
+            JsonNode was = acceptedSlices.getOrDefault(name, held.getOrDefault(name, NOTHING));
+            before.put(name, was);
+            String snssai = Bodies.snssai(slice.body());
+            if (twice.contains(snssai) && !snssai.equals(Bodies.snssai(was))) {
+                refuse(
+                        slice,
+                        "another slice of the core has " + snssai
+                                + ", and a core has one set of rules and pools for the same SST and SD. Write another sd");
+            }
+            for (JsonNode rule : Bodies.rules(slice.body())) {
+                if (Rules.isForPortZero(rule) && !Rules.has(was, rule)) {
+                    refuse(
+                            slice,
+                            "SD-Core takes port 0 of " + rule.path(Rules.NAME).asText()
+                                    + " for every port. Write the ports that are meant, or 0 to 65535 for all");
+                } else if (Rules.pieces(rule) > 1 && !Rules.has(was, rule)) {
+                    needed += Rules.pieces(rule) - 1;
+                    hasNewRange = true;
+                }
+            }
+        }
+        if (hasNewRange || needed > Math.max(Rules.AT_CORE_MAX, RuleRoom.count(before.values().stream()))) {
+            refuseRules(needed);
+        }
+    }
+
+    private void refuseRules(int needed) {
+        reasons.add("the slices of " + core + " would need " + needed + " filtering rules, and a core has room for "
+                + Rules.AT_CORE_MAX + ". An endpoint takes one for each " + Rules.PORTS_MAX
+                + " ports, or one for 0 to 65535; ALLOW-PUBLIC takes four, another default behavior one."
+                + " Write fewer filters or ports, or give a slice a core of its own");
+    }
+
+    /** What was accepted spares reading every group. It is behind the core while a change is half done, so it never refuses alone. */
+    private void checkMembers(Collection<JsonNode> slices) throws BackendException {
+        if (!secondMemberships(slices, objects.all(core, Kinds.DEVICE_GROUP, acceptedGroups))
+                .isEmpty()) {
+            reasons.addAll(secondMemberships(slices, objects.all(core, Kinds.DEVICE_GROUP, Map.of())));
+        }
+    }
+
+    private List<String> secondMemberships(Collection<JsonNode> slices, Map<String, JsonNode> held) {
+        Map<String, JsonNode> after = after(Kinds.DEVICE_GROUP, held);
+        Map<String, JsonNode> before = new HashMap<>(held);
+        before.putAll(acceptedGroups);
+        Set<String> twice = Collisions.twice(slices.stream()
+                .flatMap(slice -> Bodies.groups(slice).stream())
+                .distinct()
+                .flatMap(group -> Bodies.imsis(after.getOrDefault(group, NOTHING)).stream()));
+        List<String> found = new ArrayList<>();
+        for (WantedObject group : puts(Kinds.DEVICE_GROUP)) {
+            gained(group, before).stream()
+                    .filter(twice::contains)
+                    .findFirst()
+                    .ifPresent(imsi -> found.add(group.origin() + ": IMSI " + imsi
+                            + " is in another group of the core, and a core has one slice for each subscriber."
+                            + " Take the device out of the other group, or disable it there"));
+        }
+        return found;
+    }
+
+    private static Set<String> gained(WantedObject group, Map<String, JsonNode> before) {
+        Set<String> gained = Bodies.imsis(group.body());
+        gained.removeAll(Bodies.imsis(before.getOrDefault(group.key().name(), NOTHING)));
+        return gained;
+    }
+
+    private Map<String, JsonNode> after(ObjectKind kind, Map<String, JsonNode> held) {
+        Map<String, JsonNode> after = new HashMap<>(held);
+        deletes.stream().filter(key -> key.kind().equals(kind)).forEach(key -> after.remove(key.name()));
+        puts(kind).forEach(object -> after.put(object.key().name(), object.body()));
+        return after;
+    }
+
+    private List<WantedObject> puts(ObjectKind kind) {
+        return puts.stream().filter(object -> object.key().kind().equals(kind)).toList();
+    }
+
+    private void refuse(WantedObject object, String reason) {
+        reasons.add(object.origin() + ": " + reason);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.trimtab.adapter.sdcore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.http.Answer;
+import dev.trimtab.adapter.kit.http.JsonHttp;
+import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the groups and slices of cores, and recalls what they have accepted. Thread-safe; calls block. */
+final class CoreObjects {
+    private final JsonHttp http;
+    private volatile @Nullable ClientContext context;
+
+    CoreObjects(JsonHttp http) {
+        this.http = http;
+    }
+
+    void attach(ClientContext attached) {
+        context = attached;
+    }
+
+    /** See {@link ClientContext#accepted}. */
+    Map<String, JsonNode> accepted(URI endpoint, ObjectKind kind) {
+        return Objects.requireNonNull(context).accepted(kind, endpoint);
+    }
+
+    Set<String> names(URI core, ObjectKind kind) throws BackendException {
+        URI uri = Kinds.uri(core, kind);
+        JsonNode names = http.send("GET", uri, null).orRefuse(uri.toString()).json();
+        return names.valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+    }
+
+    Optional<JsonNode> read(ObjectKey key) throws BackendException {
+        Answer answer = http.send("GET", Kinds.uri(key), null);
+        return answer.status() == 404
+                ? Optional.empty()
+                : Optional.of(answer.orRefuse(key.toString()).json());
+    }
+
+    /**
+     * All that a core has of a kind, whoever made it, by name.
+     *
+     * @param known need not be read
+     */
+    Map<String, JsonNode> all(URI core, ObjectKind kind, Map<String, JsonNode> known) throws BackendException {
+        Map<String, JsonNode> all = new HashMap<>();
+        for (String name : names(core, kind)) {
+            JsonNode body = known.get(name);
+            if (body != null) {
+                all.put(name, body);
+            } else if (SdCoreTranslation.isName(name)) { // others cannot be a part of a URL as they are
+                read(new ObjectKey(kind, core, name)).ifPresent(held -> all.put(name, held));
+            }
+        }
+        return all;
+    }
+}

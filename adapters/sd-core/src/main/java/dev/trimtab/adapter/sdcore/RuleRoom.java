@@ -1,0 +1,114 @@
+package dev.trimtab.adapter.sdcore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.objects.Combination;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Splits ranges of ports that are too wide for one rule, as far as the core has room for more rules, and says what does not fit.
+ * {@link CoreCheck} refuses that unless the core has it already.
+ */
+final class RuleRoom {
+    /** The order in which the PCF numbers the rules. */
+    private static final Comparator<JsonNode> NUMBERING = Comparator.comparing(Bodies::plmn)
+            .thenComparingInt(slice -> slice.at("/slice-id/sst").asInt())
+            .thenComparing(slice -> slice.at("/slice-id/sd").asText());
+
+    private RuleRoom() {}
+
+    /** @param isStored whether the core has it unsplit */
+    private record Range(WantedObject slice, JsonNode rule, boolean isStored) {}
+
+    static void settle(Combination all) {
+        all.objects(Kinds.NETWORK_SLICE).forEach((core, slices) -> split(all, slices, ofCore(all, core, slices)));
+        all.objects(Kinds.NETWORK_SLICE)
+                .forEach((core, slices) -> tellOverflow(all, slices, ofCore(all, core, slices)));
+    }
+
+    private static List<JsonNode> ofCore(Combination all, URI core, List<WantedObject> own) {
+        return Stream.concat(
+                        own.stream().map(WantedObject::body), all.ofOtherTargets(Kinds.NETWORK_SLICE, core).stream())
+                .toList();
+    }
+
+    private static void split(Combination all, List<WantedObject> slices, List<JsonNode> ofCore) {
+        int room = Rules.AT_CORE_MAX - count(ofCore.stream());
+        Map<ObjectKey, List<JsonNode>> changed = new HashMap<>();
+        for (Range range : wide(all, slices)) {
+            int more = Rules.pieces(range.rule()) - 1;
+            if (more <= room) {
+                room -= more;
+                List<JsonNode> rules = changed.computeIfAbsent(
+                        range.slice().key(),
+                        _ -> new ArrayList<>(Bodies.rules(range.slice().body())));
+                int at = rules.indexOf(range.rule());
+                rules.remove(at);
+                rules.addAll(at, Rules.split(range.rule()));
+            } else {
+                tellSkipped(all, range);
+            }
+        }
+        for (WantedObject slice : slices) {
+            List<JsonNode> rules = changed.get(slice.key());
+            if (rules != null) {
+                all.replace(slice, slice.body().deepCopy().set(Bodies.RULES, Rules.distinct(rules)));
+            }
+        }
+    }
+
+    /** One that was never split takes no room from those that are. Then those that deny come first. */
+    private static List<Range> wide(Combination all, List<WantedObject> slices) {
+        return slices.stream()
+                .flatMap(slice -> Bodies.rules(slice.body()).stream()
+                        .filter(rule -> Rules.pieces(rule) > 1)
+                        .map(rule -> new Range(
+                                slice,
+                                rule,
+                                all.accepted(slice.key())
+                                        .filter(held -> Rules.has(held, rule))
+                                        .isPresent())))
+                .sorted(Comparator.comparing(Range::isStored)
+                        .thenComparing(
+                                range -> range.rule().path("action").asText().equals("permit")))
+                .toList();
+    }
+
+    private static void tellSkipped(Combination all, Range range) {
+        for (Path filter : Origins.filters(all.configuration(), range.slice(), range.rule())) {
+            all.differs(
+                    filter,
+                    "no rule to " + Rules.words(range.rule()),
+                    "The user plane skips a rule for more than " + Rules.PORTS_MAX
+                            + " ports, and the core has no room to split it. Name fewer ports, or all.");
+        }
+    }
+
+    private static void tellOverflow(Combination all, List<WantedObject> slices, List<JsonNode> ofCore) {
+        if (count(ofCore.stream()) <= Rules.AT_CORE_MAX) {
+            return;
+        }
+        for (WantedObject slice : slices) {
+            int last = count(ofCore.stream().filter(other -> NUMBERING.compare(other, slice.body()) <= 0));
+            if (last > Rules.AT_CORE_MAX) {
+                all.differs(
+                        slice.origin(),
+                        "flow numbers up to " + (2 * last - 1) + ", of which those above 63 are not valid",
+                        "The slices of the core have more than " + Rules.AT_CORE_MAX
+                                + " filtering rules together, so the flow numbers of this slice overflow.");
+            }
+        }
+    }
+
+    static int count(Stream<? extends JsonNode> slices) {
+        return slices.mapToInt(slice -> slice.path(Bodies.RULES).size()).sum();
+    }
+}
