@@ -17,5 +17,9 @@
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-adapter-kit</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-aether-2.1</artifactId>
+    </dependency>
   </dependencies>
 </project>

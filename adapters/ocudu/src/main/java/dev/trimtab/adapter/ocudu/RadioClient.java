@@ -1,8 +1,10 @@
 package dev.trimtab.adapter.ocudu;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.objects.Batch;
@@ -15,20 +17,26 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Sets the shares of slices at base stations. They cannot be read back, and a base station forgets them when it restarts. */
 final class RadioClient implements SystemClient {
+    /** In the one error that is not about the command's form. A base station gives it while none of its cells is active. */
+    private static final String NO_ACTIVE_CELL = "failed to be applied";
+
     private final HttpClient http;
     private final Map<URI, Station> stations = new ConcurrentHashMap<>();
     /** The connection over which each policy was accepted last. */
     private final Map<ObjectKey, Long> sentOver = new ConcurrentHashMap<>();
 
-    private volatile Consumer<URI> onLost = _ -> {};
+    private volatile @Nullable ClientContext context;
 
     RadioClient(Authorities authorities) {
         HttpClient.Builder builder = HttpClient.newBuilder();
@@ -43,12 +51,13 @@ final class RadioClient implements SystemClient {
 
     @Override
     public void attach(ClientContext context) {
-        onLost = context::changed;
+        this.context = context;
     }
 
     @Override
     public Optional<String> unverifiable() {
-        return Optional.of("a base station cannot be asked which shares it has");
+        return Optional.of(
+                "a base station cannot be asked which shares it has, and also accepts those of a slice that is not in its own configuration");
     }
 
     @Override
@@ -56,16 +65,46 @@ final class RadioClient implements SystemClient {
         return true;
     }
 
+    /** A base station adds up nothing, so the shares of all targets are added up here. */
     @Override
-    public void put(WantedObject object, boolean isKnown) throws BackendException {
-        send(List.of(object));
+    public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendRefusedException {
+        Map<String, JsonNode> policies = new HashMap<>(accepted(endpoint));
+        int before = Policies.reserved(policies.values().stream());
+        deletes.forEach(key -> policies.remove(key.name()));
+        puts.forEach(policy -> policies.put(policy.key().name(), policy.body()));
+        int after = Policies.reserved(policies.values().stream());
+        if (after > Math.max(before, Policies.WHOLE)) {
+            throw new BackendRefusedException(
+                    "the minimum shares of all sites and enterprises at " + endpoint + " would be " + after
+                            + " % of the radio. Lower rrm-min by " + (after - Math.max(before, Policies.WHOLE)));
+        }
     }
 
-    /** A base station refuses the neutral policy only for a slice that it does not have. */
+    private Map<String, JsonNode> accepted(URI station) {
+        return Objects.requireNonNull(context).accepted(Policies.KIND, station);
+    }
+
+    @Override
+    public void put(WantedObject object, boolean isKnown) throws BackendException {
+        long connection = station(object.system()).connect();
+        set(object.key(), object.body());
+        sentOver.put(object.key(), connection);
+    }
+
     @Override
     public void delete(ObjectKey key) throws BackendException {
-        var _ = station(key.endpoint()).set(Policies.neutral(key.name()));
+        set(key, Policies.neutral(key.name()));
         sentOver.remove(key);
+    }
+
+    private void set(ObjectKey key, JsonNode policy) throws BackendException {
+        Optional<String> error = station(key.endpoint()).set(policy);
+        if (error.isPresent()) {
+            throw error.get().contains(NO_ACTIVE_CELL)
+                    ? new BackendUnavailableException(
+                            key.endpoint() + " takes no shares while none of its cells is active: " + error.get())
+                    : new BackendRefusedException(key + " was refused: " + error.get());
+        }
     }
 
     @Override
@@ -90,34 +129,21 @@ final class RadioClient implements SystemClient {
 
             @Override
             public void commit() throws BackendException {
+                Map<String, JsonNode> before = accepted(endpoint);
+                puts.sort(Comparator.comparingInt(
+                        policy -> policy.body().path(Policies.MIN).asInt()
+                                - before.getOrDefault(policy.key().name(), MissingNode.getInstance())
+                                        .path(Policies.MIN)
+                                        .asInt()));
                 send(puts);
             }
         });
     }
 
-    /** A share that grows may fit only after another has shrunk. So refused ones are sent again as long as others get through. */
     private void send(List<WantedObject> policies) throws BackendException {
-        List<WantedObject> refused = new ArrayList<>();
-        List<String> reasons = new ArrayList<>();
         for (WantedObject policy : policies) {
-            Station station = station(policy.system());
-            long connection = station.connect();
-            Optional<String> error = station.set(policy.body());
-            if (error.isPresent()) {
-                refused.add(policy);
-                reasons.add(policy.key() + " was refused: " + error.get());
-            } else {
-                sentOver.put(policy.key(), connection);
-            }
+            put(policy, true);
         }
-        if (refused.isEmpty()) {
-            return;
-        }
-        if (refused.size() == policies.size()) {
-            throw new BackendRefusedException(
-                    String.join("; ", reasons) + " (the slice has to be in the base station's own configuration)");
-        }
-        send(refused);
     }
 
     /** A new connection may mean a restart, so it gets all shares again. */
@@ -133,7 +159,9 @@ final class RadioClient implements SystemClient {
     }
 
     @Override
-    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) {
+    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+            throws BackendRefusedException {
+        check(endpoint, puts, deletes);
         var text = new StringBuilder();
         puts.forEach(policy -> text.append(line("set", policy.key(), policy.body())));
         deletes.forEach(key -> text.append(line("reset", key, Policies.neutral(key.name()))));
@@ -141,17 +169,19 @@ final class RadioClient implements SystemClient {
     }
 
     private static String line(String verb, ObjectKey key, JsonNode policy) {
-        return "%s the shares of slice %s: at least %d %%, at most %d %%, dedicated %d %%\n"
+        return "%s the shares of slice %s: at least %d %%, at most %d %%\n"
                 .formatted(
                         verb,
                         key.name(),
-                        policy.path(Policies.MIN).asInt(0),
-                        policy.path(Policies.MAX).asInt(100),
-                        policy.path(Policies.DEDICATED).asInt(0));
+                        policy.path(Policies.MIN).asInt(),
+                        policy.path(Policies.MAX).asInt());
     }
 
     private Station station(URI address) {
-        return stations.computeIfAbsent(address, _ -> new Station(http, address, () -> onLost.accept(address)));
+        return stations.computeIfAbsent(
+                address,
+                _ -> new Station(
+                        http, address, () -> Objects.requireNonNull(context).changed(address)));
     }
 
     @Override

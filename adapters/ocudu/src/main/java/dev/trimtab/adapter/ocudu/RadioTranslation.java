@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.ocudu;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.Omissions;
@@ -11,17 +11,14 @@ import dev.trimtab.adapter.kit.objects.Wanted;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Gives every base station of a site the shares of the site's 5G slices. */
 final class RadioTranslation implements Translation {
     private static final String ENDPOINT = "trimtab-slicing:control-endpoint";
-    private static final Map<String, String> SHARES = new TreeMap<>(
-            Map.of("rrm-min", Policies.MIN, "rrm-max", Policies.MAX, "rrm-dedicated", Policies.DEDICATED));
 
     @Override
     public List<ConfigNode> parts(ConfigNode configuration) {
@@ -41,8 +38,14 @@ final class RadioTranslation implements Translation {
         }
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             ConfigNode xapp = slice.container("xapp");
-            ObjectNode shares = shares(xapp);
-            if (shares.isEmpty()) {
+            if (xapp.number("rrm-dedicated", 0) > 0) {
+                xapp.notSent(
+                        "rrm-dedicated",
+                        "OCUDU's remote control cannot set a dedicated share. Reserve it with rrm-min.");
+            }
+            int min = xapp.number("rrm-min", 0);
+            int max = xapp.number("rrm-max", 0);
+            if (min == 0 && max == 0) { // the model's default for "not set"; as a maximum it would starve the slice
                 continue;
             }
             if (slice.optionalText("connectivity-service").equals(Optional.of("4g"))) {
@@ -54,23 +57,33 @@ final class RadioTranslation implements Translation {
                     xapp.notSent("Enabled cells of the site without a control-endpoint do not get the shares.");
                 }
                 String name = name(site, slice);
-                ObjectNode policy = Policies.of(name).setAll(shares);
+                if (max > 0 && min > max) {
+                    xapp.differs(
+                            "rrm-min",
+                            "the shares that it had before",
+                            "A base station skips a minimum above the maximum.");
+                }
+                ObjectNode policy = Policies.of(name, min, max == 0 ? Policies.WHOLE : max);
                 stations.forEach(station -> wanted.add(
                         new WantedObject(new ObjectKey(Policies.KIND, station, name), station, slice.path(), policy)));
             }
         }
     }
 
-    /** 0 is the model's default for "not set". As a maximum it would starve the slice. */
-    private static ObjectNode shares(ConfigNode xapp) {
-        ObjectNode shares = JsonNodeFactory.instance.objectNode();
-        SHARES.forEach((leaf, member) -> {
-            int share = xapp.number(leaf, 0);
-            if (share > 0) {
-                shares.put(member, share);
-            }
+    /** Tells every owner of a base station that is overbooked already. {@link RadioClient#check} lets it get no worse. */
+    @Override
+    public void combine(Combination all) {
+        all.objects(Policies.KIND).forEach((station, own) -> {
+            int reserved = Policies.reserved(Stream.concat(
+                    own.stream().map(WantedObject::body), all.ofOtherTargets(Policies.KIND, station).stream()));
+            own.stream()
+                    .filter(policy -> reserved > Policies.WHOLE
+                            && policy.body().path(Policies.MIN).asInt() > 0)
+                    .forEach(policy -> all.differs(
+                            policy.origin().child("xapp").child("rrm-min"),
+                            "no guarantee: " + reserved + " % are reserved",
+                            "The minimum shares of all slices at a base station are more than it has."));
         });
-        return shares;
     }
 
     private static String name(ConfigNode site, ConfigNode slice) throws UntranslatableException {

@@ -11,7 +11,9 @@ import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.plugin.aether.v2_1.Classifier;
 import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,8 +61,26 @@ final class SlicingTranslation implements Translation {
                 slicing.classifiers().put(selector(classifier), id + "/" + trafficClass(classifier, "class"));
             }
         }
+        tellCompeting(slices);
         URI onos = fabric.address("endpoint");
         wanted.add(new WantedObject(new ObjectKey(Slicing.KIND, onos, owner), onos, fabric.path(), slicing.body()));
+    }
+
+    /** The model's plugin refuses new ones, so these were stored before. */
+    private static void tellCompeting(List<ConfigNode> slices) {
+        Map<ConfigNode, Classifier> all = new LinkedHashMap<>();
+        for (ConfigNode slice : slices) {
+            slice.container(FABRIC)
+                    .list("classifier", "name")
+                    .forEach(node -> all.put(node, Classifier.of(slice.key("slice-id"), node.subtree())));
+        }
+        all.forEach((node, classifier) -> {
+            if (all.values().stream().anyMatch(classifier::competesWith)) {
+                node.differs(
+                        "the slice and class of either classifier",
+                        "Another classifier of the site matches some of this traffic, and the fabric has no order among them.");
+            }
+        });
     }
 
     private ObjectNode document(ConfigNode fabric, List<ConfigNode> slices) throws UntranslatableException {
