@@ -1,6 +1,7 @@
 # Dials for the metrics of SD-Core's user plane:  trimtab apply -f sd-core-dials.yaml
 # The user plane names no slice, so a slice shows the throughput of its whole user plane.
-# device-throughput needs measure_flow in the user plane's configuration.
+# device-throughput needs measure_flow in the user plane's configuration. Its metric is a gauge of the bytes since the
+# last scrape, so only one Prometheus may scrape a user plane, at an interval that divides a minute.
 target: system
 path: /system/telemetry
 value:
@@ -45,7 +46,7 @@ value:
     - name: device-throughput
       model: aether
       path: /site/device/measured/throughput
-      query: '8 * sum by (enterprise, site, ue_ip) (rate(upf_session_tx_bytes{$labels}[1m]))'
+      query: '8 * sum by (enterprise, site, ue_ip) (sum_over_time(upf_session_tx_bytes{$labels}[1m])) / 60'
       label:
         - {name: site, from: /site/site-id}
         - {name: ue_ip, from: /site/device/state/ip-address}
