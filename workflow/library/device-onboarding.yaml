@@ -6,7 +6,8 @@ value:
   setting:
     - {name: group, value: new-devices} # device group of each site that new devices come into
     - {name: approvers, value: operator} # who is asked about a SIM that does not fit the site
-    - {name: within, value: P7D} # how long they have
+    - {name: within, value: P7D} # how long they have, and the core after them
+    - {name: settle, value: PT6S} # SD-Core's network functions fetch a change within 5 s after it is applied
   definition: |
     document:
       dsl: 1.0.0
@@ -88,4 +89,12 @@ value:
           catch: # somebody else has changed the target meanwhile: the SIM may have a device by now
             errors: {with: {type: 'https://serverlessworkflow.io/spec/1.0.0/errors/runtime', status: 409}}
             retry: {jitter: {from: PT0.05S, to: PT0.5S}, backoff: {exponential: {}}, limit: {attempt: {count: 12}}}
+      - applied:
+          if: .transaction != null
+          call: trimtab.require
+          with: {transaction: '${ .transaction }', within: '${ $settings.within }'}
+          output: {as: '$input + {outcome}'}
+      - settle:
+          if: (.outcome // "none") != "none"
+          wait: '${ $settings.settle // "PT6S" }'
     output: {as: '{site, device}'}

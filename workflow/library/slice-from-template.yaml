@@ -6,6 +6,7 @@ value:
   setting:
     - {name: capacity, value: '10000000000'} # of each site in bit/s, in each direction
     - {name: within, value: PT10M} # how long the backends have
+    - {name: settle, value: PT6S} # SD-Core's network functions fetch a change within 5 s after it is applied
   definition: |
     document:
       dsl: 1.0.0
@@ -34,7 +35,7 @@ value:
             - readSite:
                 call: trimtab.get
                 with: {target: '${ .target }', path: '${ "/" + entry("site"; {"site-id": .site}) }'}
-                output: {as: '$input + {revision: .revision, isSite: (.value != null), slices: (.value.slice // [] | map({"slice-id", mbr}))}'}
+                output: {as: '$input + {revision: .revision, isSite: (.value != null), cores: .value["connectivity-service"], slices: (.value.slice // [] | map({"slice-id", mbr, sst, sd, "connectivity-service", isolated}))}'}
             - checkSite:
                 if: .isSite | not
                 raise:
@@ -70,6 +71,19 @@ value:
                     status: 409
                     title: The site has no capacity for it
                     detail: '${ "the slices of " + .site + " would have " + ([.rates.uplink, .rates.downlink] | max | tostring) + " bit/s, and " + $settings.capacity + " are allowed" }'
+            - findTwin: # a core has one set of rules for each SST and SD
+                set: >-
+                  ${ ([.slice] + .slices | map({name: .["slice-id"], known: [(.sst, .sd | tostring | ascii_downcase | sub("^0+"; "")),
+                    .["connectivity-service"] // "5g", .isolated["core-endpoint"]]})) as $all
+                  | . + {twin: ($all[1:] | map(select(.known == $all[0].known))[0].name)} }
+            - checkTwin:
+                if: .twin != null and .cores["core-" + (.slice["connectivity-service"] // "5g")].endpoint != null
+                raise:
+                  error:
+                    type: https://trimtab.dev/problems/sd-taken
+                    status: 409
+                    title: The SST and SD are taken
+                    detail: '${ "the slice " + .twin + " has them, and a core cannot tell two such slices apart: give the new one another sd in values" }'
             - write:
                 call: trimtab.set
                 with:
@@ -96,3 +110,6 @@ value:
           call: trimtab.require
           with: {transaction: '${ .transaction }', outcome: applied, within: '${ $settings.within }'}
           output: {as: '{target: $input.target, site: $input.site, slice: $input.name, transaction: $input.transaction, ready: (.outcome == "applied")}'}
+      - settle:
+          if: .ready
+          wait: '${ $settings.settle // "PT6S" }'

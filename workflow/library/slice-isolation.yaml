@@ -13,6 +13,7 @@ value:
     - {name: userPlaneEndpoint, value: 'http://upf.NAMESPACE.svc:8080'} # how this server reaches it
     - {name: coreEndpoint, value: 'http://webui.NAMESPACE.svc:5000/config'}
     - {name: within, value: PT10M} # for each wait
+    - {name: settle, value: PT6S} # SD-Core's network functions fetch a change within 5 s after it is applied
   definition: |
     document:
       dsl: 1.0.0
@@ -179,6 +180,8 @@ value:
             - awaitSlice:
                 call: trimtab.require
                 with: {transaction: '${ .transaction }', within: '${ $settings.within }'}
+            - settle:
+                wait: '${ $settings.settle // "PT6S" }'
           then: end
 
       - remove:
@@ -212,6 +215,8 @@ value:
                   - awaitAdapter:
                       call: trimtab.require
                       with: {transaction: '${ $context.transaction }', within: '${ $settings.within }'}
+                  - letCoreFetch:
+                      wait: '${ $settings.settle // "PT6S" }'
                 catch: {}
             - undeploy:
                 call: trimtab.set

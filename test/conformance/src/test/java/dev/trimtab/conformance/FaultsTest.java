@@ -169,10 +169,11 @@ class FaultsTest {
             try {
                 set(chain, mtu);
                 ArrayNode operations = JSON.createArrayNode();
-                String name = "extra-" + dice.nextInt(3);
+                int extra = dice.nextInt(3);
+                String name = "extra-" + extra;
                 int site = dice.nextInt(SITES.size());
                 if (dice.nextBoolean()) {
-                    slice(operations, site, name);
+                    slice(operations, site, name, 0xe000 + extra);
                 } else {
                     deleteSlice(operations, site, name);
                 }

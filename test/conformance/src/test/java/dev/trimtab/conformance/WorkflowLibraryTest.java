@@ -60,8 +60,10 @@ class WorkflowLibraryTest {
                 {"model":"aether","version":"2.1.0",
                  "connection":{"address":"127.0.0.1","port":%d,"tls":false,"exclusive":true}}""".formatted(adapter.port()));
         clients.set("acme", "/", enterprise().toString());
-        install("device-onboarding", Map.of("group", "cameras", "approvers", "administrator", "within", "PT1M"));
-        install("slice-from-template", Map.of("capacity", "1000000000", "within", "PT1M"));
+        install(
+                "device-onboarding",
+                Map.of("group", "cameras", "approvers", "administrator", "within", "PT1M", "settle", "PT0.01S"));
+        install("slice-from-template", Map.of("capacity", "1000000000", "within", "PT1M", "settle", "PT0.01S"));
         install("rolling-change", Map.of("soak", "PT0.2S", "within", "PT3S"));
     }
 
@@ -173,7 +175,7 @@ class WorkflowLibraryTest {
     void aSliceIsReadyWhenEveryBackendOfTheSiteHasIt() {
         core.failNextWrites(1000, 503);
         JsonNode started = start("slice-from-template", """
-                {"target":"acme","site":"berlin","name":"gate","template":"video-slice","values":{"upf":"upf-video"}}""");
+                {"target":"acme","site":"berlin","name":"gate","template":"video-slice","values":{"upf":"upf-video","sd":"010204"}}""");
         await().atMost(Duration.ofSeconds(10))
                 .until(() -> get(url(started)).at("/waiting/for").asText().contains("the backends to confirm"));
         assertThat(core.object(Kind.NETWORK_SLICE, "gate")).isEmpty();
@@ -183,6 +185,9 @@ class WorkflowLibraryTest {
         JsonNode ready = end(started);
         assertThat(ready.at("/output/ready").asBoolean()).as("%s", ready).isTrue();
         assertThat(core.object(Kind.NETWORK_SLICE, "gate")).isPresent();
+        JsonNode twin = end(start("slice-from-template", """
+                {"target":"acme","site":"berlin","name":"twin","template":"video-slice","values":{"sd":"10203"}}"""));
+        assertThat(twin.at("/error/detail").asText()).as("%s", twin).contains("the slice video has them");
         JsonNode full = end(start("slice-from-template", """
                 {"target":"acme","site":"berlin","name":"more","template":"video-slice","values":{"mbr":{"uplink":"700000000"}}}"""));
         assertThat(full.at("/error/title").asText()).isEqualTo("The site has no capacity for it");
