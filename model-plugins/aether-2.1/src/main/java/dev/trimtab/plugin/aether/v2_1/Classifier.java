@@ -31,7 +31,7 @@ public record Classifier(
         }
     }
 
-    /** @param entry of the list {@code classifier}, in RFC 7951 JSON */
+    /** Reads an entry of the list {@code classifier}, in RFC 7951 JSON. */
     public static Classifier of(String slice, JsonNode entry) {
         return new Classifier(
                 Network.of(entry.path("source").asText("0.0.0.0/0")),
