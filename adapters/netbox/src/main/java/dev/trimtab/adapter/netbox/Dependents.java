@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Knows what NetBox deletes or changes along with an object, and refuses a deletion that would reach an object without the tag. */
+/** Knows what NetBox deletes or changes along with an object, and refuses a deletion that would reach an object outside the change. */
 final class Dependents {
     /** Parts of a device or machine that the adapter never makes. NetBox counts them in the object. */
     private static final Pattern PARTS = Pattern.compile(
@@ -15,6 +16,7 @@ final class Dependents {
                     + "|cooling_\\w+)_count|count_fhrp_groups|l2vpn_termination|wireless_link");
 
     private final NetBoxApi api;
+    private final Set<String> changed;
 
     /** @param isSingle whether the filter takes only one value */
     private record Query(String path, String filter, boolean isSingle) {
@@ -23,7 +25,9 @@ final class Dependents {
         }
     }
 
-    Dependents(NetBoxApi api) {
+    /** @param changed the objects that the change deletes or writes, each by its {@link NetBoxApi#place} */
+    Dependents(NetBoxApi api, Set<String> changed) {
+        this.changed = changed;
         this.api = api;
     }
 
@@ -84,12 +88,16 @@ final class Dependents {
                         query.path(),
                         query.filter(),
                         some.stream().map(NetBoxApi::id).toList())) {
-                    if (!api.isTagged(dependent)) {
+                    String place = NetBoxApi.place(query.path(), dependent);
+                    boolean isOwnPort = kind == Kind.DEVICE
+                            && query.path().equals(Kind.PORT.path())
+                            && Port.of(dependent).isPresent(); // NetBox may have made it from a template
+                    if (!api.isTagged(dependent) || !(isOwnPort || changed.contains(place))) {
                         throw refusal(
                                 kind,
                                 some,
-                                "'" + dependent.path("display").asText() + "' (" + query.path()
-                                        + NetBoxApi.id(dependent) + "/), which lacks the tag " + api.tag());
+                                "'" + dependent.path("display").asText() + "' (" + place + "), which "
+                                        + (api.isTagged(dependent) ? "is not part of this change" : "lacks the tag " + api.tag()));
                     }
                 }
             }

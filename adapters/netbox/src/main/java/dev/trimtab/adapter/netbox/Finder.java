@@ -104,7 +104,7 @@ final class Finder {
                 }
             }
             List<ObjectKey> rest =
-                    keys.stream().filter(key -> !found.containsKey(key)).toList();
+                    keys.stream().filter(key -> !found.containsKey(key) && !key.isDisplaced()).toList();
             Kind.Parent parent = kind.parent();
             if (parent == null) {
                 findByName(kind, rest);
@@ -151,10 +151,18 @@ final class Finder {
 
         /** Of several objects with one name, the first with the tag counts. */
         private void offer(@Nullable ObjectKey key, JsonNode object) {
-            if (key != null) {
+            if (key != null && !isLeaving(key, object)) {
                 found.merge(key, object, (first, next) -> api.isTagged(first) || !api.isTagged(next) ? first : next);
             }
         }
+    }
+
+    /** Whether the object with a key's name is on its way to another one. */
+    private boolean isLeaving(ObjectKey key, JsonNode object) {
+        Kind kind = Kind.of(key);
+        return kind.movesInPlace()
+                && kind.keysInLedger(context, api.url(), object).stream()
+                        .anyMatch(own -> !own.name().equals(key.name()));
     }
 
     private static ObjectKey parentKey(Kind.Parent parent, ObjectKey key) {

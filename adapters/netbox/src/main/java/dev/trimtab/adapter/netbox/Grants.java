@@ -26,7 +26,7 @@ final class Grants {
 
     /** Names an object for {@link #replace} and {@link #remove}. */
     String name(Kind kind, JsonNode object) {
-        return prefix + kind.path() + NetBoxApi.id(object) + "/";
+        return prefix + NetBoxApi.place(kind.path(), object);
     }
 
     synchronized boolean has(Kind kind, JsonNode object) {

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.stream.Stream;
+import dev.trimtab.adapter.kit.objects.ClientContext;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
@@ -71,7 +73,11 @@ enum Kind {
     record Parent(Kind kind, int depth, String filter, String pointer) {}
 
     static Kind of(ObjectKey key) {
-        return values()[key.kind().order()];
+        return of(key.kind());
+    }
+
+    static Kind of(ObjectKind kind) {
+        return values()[kind.order()];
     }
 
     /** The key for which a value is the {@link ObjectKey#reference}; null for any other value. */
@@ -135,6 +141,19 @@ enum Kind {
                     + end.path("name").asText();
         }
         return isMac() ? "" : this == ADDRESS ? name.replaceFirst("/.*", "") : name;
+    }
+
+    /** Whether its key is made of leaves that can change. Those of the other kinds are made of the keys of list entries. */
+    boolean movesInPlace() {
+        return this == BLOCK || this == PREFIX || this == ADDRESS || this == CABLE;
+    }
+
+    /** The keys under which the ledger has an object of this kind's collection. */
+    List<ObjectKey> keysInLedger(ClientContext context, URI netbox, JsonNode object) {
+        return Stream.of(values())
+                .filter(kind -> kind.path.equals(path))
+                .flatMap(kind -> context.key(kind.objectKind(), netbox, object.path("id")).stream())
+                .toList();
     }
 
     boolean isMac() {

@@ -30,7 +30,7 @@ public final class NetBoxAdapter implements Adapter {
         var translation = new NetBoxTranslation(settings.url());
         var client = new NetBoxClient(
                 settings,
-                new NetBoxApi(settings, context.access()),
+                new NetBoxApi(settings, context.access(), context.fence()),
                 translation,
                 new Grants(context.storage(), settings.url()));
         return new ObjectsBackend(translation, client, ObjectsSettings.defaults(), context);

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.netbox;
 
+import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -45,10 +46,12 @@ final class NetBoxApi implements AutoCloseable {
 
     private final NetBoxSettings settings;
     private final Access access;
+    private final Fence fence;
     private @Nullable JsonHttp http;
     private boolean isClosed;
 
-    NetBoxApi(NetBoxSettings settings, Access access) {
+    NetBoxApi(NetBoxSettings settings, Access access, Fence fence) {
+        this.fence = fence;
         this.settings = settings;
         this.access = access;
     }
@@ -69,6 +72,11 @@ final class NetBoxApi implements AutoCloseable {
 
     static long id(JsonNode object) {
         return object.path("id").asLong();
+    }
+
+    /** Where an object of a collection is, below {@code /api/}. */
+    static String place(String path, JsonNode object) {
+        return path + id(object) + "/";
     }
 
     /** The objects for which a filter has one of these values, by ID. NetBox ignores a filter that it does not know: check the answer. */
@@ -160,6 +168,9 @@ final class NetBoxApi implements AutoCloseable {
     Answer send(String method, String path, @Nullable JsonNode body) throws BackendException {
         access.requireHost(url());
         Path credentials = access.credentials(settings.credentials());
+        if (!method.equals("GET")) {
+            fence.check();
+        }
         Answer answer = http(credentials)
                 .send(method, URI.create(url() + "/api/" + path), body, Optional.of(authorization(credentials)));
         if (answer.status() == 401 || answer.status() == 403) {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -37,6 +38,8 @@ final class NetBoxBatch implements Batch {
     private final List<WantedObject> puts = new ArrayList<>();
     private final Map<ObjectKey, JsonNode> accepted = new HashMap<>();
     private final List<ObjectKey> deletes = new ArrayList<>();
+    private final Map<ObjectKey, Optional<WantedObject>> releases = new TreeMap<>();
+    private final Map<Kind, List<JsonNode>> released = new TreeMap<>();
     private final Map<ObjectKey, JsonNode> present = new HashMap<>();
     private final List<String> takenOver = new ArrayList<>();
 
@@ -72,39 +75,66 @@ final class NetBoxBatch implements Batch {
     }
 
     @Override
+    public void release(ObjectKey key, Optional<WantedObject> original) {
+        releases.put(key, original);
+    }
+
+    @Override
     public void commit() throws BackendException {
         present.putAll(new Finder(api, context)
-                .find(Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
+                .find(Stream.of(puts.stream().map(WantedObject::key).toList(), deletes, releases.keySet())
+                        .flatMap(Collection::stream)
                         .toList()));
+        exchangeBlocks();
         for (WantedObject object : puts) {
             requireOwn(object);
         }
-        NavigableMap<Kind, List<JsonNode>> doomed = doomed();
-        for (var ofKind : doomed.entrySet()) {
-            new Dependents(api).requireNoneOfOthers(ofKind.getKey(), ofKind.getValue());
-        }
+        Set<String> seen = written();
+        leaving(releases.keySet(), seen)
+                .forEach((kind, objects) ->
+                        released.computeIfAbsent(kind, _ -> new ArrayList<>()).addAll(objects));
+        NavigableMap<Kind, List<JsonNode>> doomed = leaving(deletes, seen);
+        releases.forEach((key, original) -> original.filter(_ -> present.containsKey(key))
+                .filter(_ -> api.isTagged(Objects.requireNonNull(present.get(key))))
+                .ifPresent(puts::add));
+        requireNoDependents(doomed);
+        write(doomed);
+        grants.remove(takenOver);
+    }
 
+    private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed) throws BackendException {
+        Set<String> changed = written();
+        doomed.forEach((kind, objects) -> objects.forEach(object -> changed.add(NetBoxApi.place(kind.path(), object))));
+        for (var ofKind : doomed.entrySet()) {
+            new Dependents(api, changed).requireNoneOfOthers(ofKind.getKey(), ofKind.getValue());
+        }
+    }
+
+    /** Tags are taken off last, so that a change that is refused before can be taken back. */
+    private void write(NavigableMap<Kind, List<JsonNode>> doomed) throws BackendException {
         if (!puts.isEmpty()) {
             createTag();
         }
         deleteAll(
                 Kind.CABLE,
                 Objects.requireNonNullElse(doomed.remove(Kind.CABLE), List.of())); // their ports may get new ones
-        vacate(doomed.getOrDefault(Kind.DEVICE, List.of()));
+        vacate(doomed);
         for (var ofKind : Finder.byKind(puts, WantedObject::key).entrySet()) {
             putAll(ofKind.getKey(), ofKind.getValue());
         }
         for (var ofKind : doomed.descendingMap().entrySet()) {
             deleteAll(ofKind.getKey(), ofKind.getValue());
         }
-        grants.remove(takenOver);
+        for (var ofKind : released.entrySet()) {
+            untag(ofKind.getKey(), ofKind.getValue());
+        }
     }
 
     private boolean isOwn(Kind kind, JsonNode object) {
         return api.isTagged(object) || grants.has(kind, object);
     }
 
-    /** Whether this is an object as it was before an import that is being taken back. */
+    /** Whether this is an object as it was before an import that NetBox refused. */
     private static boolean isReturned(WantedObject object) {
         return !object.body().path(Fields.TAGGED).asBoolean(true);
     }
@@ -119,19 +149,51 @@ final class NetBoxBatch implements Batch {
         }
     }
 
-    /** What is to be deleted: it has the tag, and does not live on under another key. */
-    private NavigableMap<Kind, List<JsonNode>> doomed() {
-        Set<String> kept = new HashSet<>();
-        puts.forEach(object -> Optional.ofNullable(present.get(object.key()))
-                .ifPresent(there -> kept.add(grants.name(Kind.of(object.key()), there))));
-        NavigableMap<Kind, List<JsonNode>> doomed = new TreeMap<>();
-        for (ObjectKey key : deletes) {
-            JsonNode there = present.get(key);
-            if (there != null && api.isTagged(there) && kept.add(grants.name(Kind.of(key), there))) {
-                doomed.computeIfAbsent(Kind.of(key), _ -> new ArrayList<>()).add(there);
+    /**
+     * A site's new block may be somebody else's, and so may its old one. Neither is changed then: the site uses the new one, or gets one
+     * of its own.
+     */
+    private void exchangeBlocks() throws BackendException {
+        for (WantedObject block : puts) {
+            JsonNode there = present.get(block.key());
+            String cidr = Kind.BLOCK.localName(block.body());
+            if (Kind.of(block.key()) != Kind.BLOCK || there == null || Kind.BLOCK.localName(there).equals(cidr)) {
+                continue;
+            }
+            Optional<JsonNode> theirs = api.list(Kind.BLOCK.path(), "prefix", List.of(cidr)).stream()
+                    .filter(other -> !other.hasNonNull("vrf") && !api.isTagged(other))
+                    .findFirst();
+            if (theirs.isPresent() || !isOwn(Kind.BLOCK, there)) {
+                present.compute(block.key(), (_, _) -> theirs.orElse(null));
+                if (api.isTagged(there)) {
+                    released.computeIfAbsent(Kind.BLOCK, _ -> new ArrayList<>()).add(there);
+                }
             }
         }
-        return doomed;
+    }
+
+    /** The objects of these keys that have the tag and are not in {@code seen}, which gets them. One object can have two keys. */
+    private NavigableMap<Kind, List<JsonNode>> leaving(Collection<ObjectKey> keys, Set<String> seen) {
+        NavigableMap<Kind, List<JsonNode>> leaving = new TreeMap<>();
+        for (ObjectKey key : keys) {
+            Kind kind = Kind.of(key);
+            JsonNode there = present.get(key);
+            boolean isOfOthers = context.ownership(key)
+                    .filter(ownership -> Deletions.isOfOthers(kind, ownership))
+                    .isPresent();
+            if (there != null && api.isTagged(there) && !isOfOthers && seen.add(NetBoxApi.place(kind.path(), there))) {
+                leaving.computeIfAbsent(kind, _ -> new ArrayList<>()).add(there);
+            }
+        }
+        return leaving;
+    }
+
+    /** Where the objects of the writes are. */
+    private Set<String> written() {
+        Set<String> places = new HashSet<>();
+        puts.forEach(object -> Optional.ofNullable(present.get(object.key()))
+                .ifPresent(there -> places.add(NetBoxApi.place(Kind.of(object.key()).path(), there))));
+        return places;
     }
 
     private void createTag() throws BackendException {
@@ -142,42 +204,15 @@ final class NetBoxBatch implements Batch {
         }
     }
 
-    /** NetBox checks each write by itself. So a device first gives up the rack units and the asset tag that another may get. */
-    private void vacate(List<JsonNode> doomed) throws BackendException {
-        List<WantedObject> devices = puts.stream()
-                .filter(object -> Kind.of(object.key()) == Kind.DEVICE)
-                .toList();
-        boolean isAlone = puts.stream()
-                                .map(object -> Kind.of(object.key()))
-                                .filter(kind -> kind == Kind.DEVICE || kind == Kind.RACK || kind == Kind.DEVICE_TYPE)
-                                .count()
-                        + doomed.size()
-                < 2;
-        if (isAlone || puts.isEmpty()) {
-            return;
+    private void vacate(Map<Kind, List<JsonNode>> doomed) throws BackendException {
+        Map<Kind, List<Write>> writes = new TreeMap<>();
+        new Vacancies(context, puts, accepted, present)
+                .needed(doomed)
+                .forEach(one -> writes.computeIfAbsent(one.kind(), _ -> new ArrayList<>())
+                        .add(write(one.kind(), one.object(), body().setAll(one.fields()))));
+        for (var ofKind : writes.entrySet()) {
+            api.write("PATCH", ofKind.getKey().path(), ofKind.getValue());
         }
-        List<Write> writes = new ArrayList<>();
-        doomed.forEach(device ->
-                writes.add(write(Kind.DEVICE, device, body().putNull("position").putNull("asset_tag"))));
-        for (WantedObject object : devices) {
-            JsonNode before = accepted.get(object.key());
-            if (before != null && present.get(object.key()) instanceof ObjectNode there) {
-                ObjectNode changed = Fields.changed(before, object.body());
-                ObjectNode vacated = JsonNodeFactory.instance.objectNode();
-                if (Stream.of("position", "rack", "device_type").anyMatch(changed::has)) {
-                    vacated.putNull("position");
-                }
-                if (changed.has("asset_tag")) {
-                    vacated.putNull("asset_tag");
-                }
-                if (!Fields.differing(vacated, there).isEmpty()) {
-                    there.setAll(vacated);
-                    accepted.put(object.key(), before.<ObjectNode>deepCopy().setAll(vacated));
-                    writes.add(write(Kind.DEVICE, there, body().setAll(vacated)));
-                }
-            }
-        }
-        api.write("PATCH", Kind.DEVICE.path(), writes);
     }
 
     private void putAll(Kind kind, List<WantedObject> objects) throws BackendException {
@@ -307,9 +342,18 @@ final class NetBoxBatch implements Batch {
         }
         for (JsonNode object : objects) {
             if (Dependents.hasTemplates(object) || !deleteIfUnused(kind, object)) {
-                api.write("PATCH", kind.path(), List.of(write(kind, object, tagged(body(), "remove_tags"))));
+                untag(kind, List.of(object));
             }
         }
+    }
+
+    private void untag(Kind kind, List<JsonNode> objects) throws BackendException {
+        api.write(
+                "PATCH",
+                kind.path(),
+                objects.stream()
+                        .map(object -> write(kind, object, tagged(body(), "remove_tags")))
+                        .toList());
     }
 
     private boolean deleteIfUnused(Kind kind, JsonNode object) throws BackendException {

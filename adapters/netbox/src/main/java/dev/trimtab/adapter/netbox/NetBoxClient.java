@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.netbox;
 
+import dev.trimtab.model.TargetId;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -53,6 +56,26 @@ final class NetBoxClient implements SystemClient {
     @Override
     public boolean wantsEachTransaction() {
         return true;
+    }
+
+    @Override
+    public boolean movesInPlace(ObjectKind kind) {
+        return Kind.of(kind).movesInPlace();
+    }
+
+    @Override
+    public boolean hasDestructiveEffects() {
+        return true;
+    }
+
+    @Override
+    public List<DestructiveEffect> effects(List<ObjectChange> changes) {
+        return Deletions.effects(changes);
+    }
+
+    @Override
+    public Collection<String> leftBehind(TargetId target, URI system) throws BackendException {
+        return isPresent(system) ? TaggedObjects.leftBehind(api, context()) : List.of();
     }
 
     @Override

@@ -28,6 +28,7 @@ final class NetBoxTranslation implements Translation {
     static final String NO_TENANT = "no-tenant";
 
     private static final Omissions OMISSIONS = new Omissions()
+            .always("The server enforces it.", "protected")
             .always("NetBox has it only in the DNS names of addresses.", "/organisation/domain", "/site/prefix/zone")
             .always("NetBox has no deployments; the name is part of the DNS names of addresses.", "deployment")
             .always(

@@ -125,5 +125,16 @@ final class Recovery {
                         .ifPresent(object -> ledgers.recover(target, object, true));
             }
         });
+        identify(client, ledgers.of(target));
+    }
+
+    /** A client can name the identifier of an object only once that is in the ledger. */
+    private void identify(SystemClient client, Ledger ledger) throws BackendException {
+        Map<URI, List<ObjectKey>> recovered = versions.keySet().stream()
+                .filter(key -> ledger.ownership(key).isPresent())
+                .collect(Collectors.groupingBy(ObjectKey::endpoint));
+        for (var endpoint : recovered.entrySet()) {
+            client.read(endpoint.getKey(), endpoint.getValue());
+        }
     }
 }
