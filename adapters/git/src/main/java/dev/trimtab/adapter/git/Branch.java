@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.git;
 
+import java.util.Collection;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -95,6 +97,13 @@ final class Branch implements AutoCloseable {
         });
     }
 
+    /** Those of these files that are other people's, see {@link Authorship}. For a {@link Reading} or {@link Editing} that has them. */
+    Set<String> ofOthers(Collection<String> paths) throws BackendException {
+        return paths.isEmpty()
+                ? Set.of()
+                : locked(repository -> Authorship.ofOthers(repository, Objects.requireNonNull(head), paths));
+    }
+
     /** What the remote has now; empty if it has no such branch. */
     Optional<ObjectId> fetch() throws BackendException {
         return locked(repository -> {
@@ -115,12 +124,16 @@ final class Branch implements AutoCloseable {
     }
 
     /** Pushes one commit on top of what the branch has, or none if the edit changes nothing. */
-    void commit(Optional<TransactionInfo> transaction, Editing editing) throws BackendException {
+    void commit(Optional<TransactionInfo> transaction, Fence fence, Editing editing) throws BackendException {
         locked(repository -> {
             fetch(repository);
             for (int attempt = 0; attempt < PUSHES_MAX; attempt++) {
                 ObjectId commit = write(repository, transaction, editing);
-                if (commit == null || push(repository, commit, head, settings)) {
+                if (commit == null) {
+                    return true;
+                }
+                fence.check();
+                if (push(repository, commit, head, settings)) {
                     return true;
                 }
             }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.git;
 
+import org.eclipse.jgit.revwalk.RevCommit;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -13,7 +14,15 @@ final class Commits {
     /** Reserved by RFC 2606, so that no forge takes the address for that of one of its users. */
     private static final String DOMAIN = "@trimtab.invalid";
 
+    private static final String ADDRESS = "trimtab" + DOMAIN;
+
     private Commits() {}
+
+    /** Whether Trimtab made a commit. One that somebody has rebased or amended keeps only its author. */
+    static boolean isByTrimtab(RevCommit commit) {
+        return commit.getCommitterIdent().getEmailAddress().equals(ADDRESS)
+                || commit.getAuthorIdent().getEmailAddress().endsWith(DOMAIN);
+    }
 
     /** @param transaction empty for a repair */
     static CommitBuilder of(Optional<TransactionInfo> transaction) {
@@ -24,7 +33,7 @@ final class Commits {
 
     /** @param author null for Trimtab itself */
     static CommitBuilder of(@Nullable String author, Instant time, String message) {
-        var trimtab = new PersonIdent("Trimtab", "trimtab" + DOMAIN, Instant.now(), ZoneOffset.UTC);
+        var trimtab = new PersonIdent("Trimtab", ADDRESS, Instant.now(), ZoneOffset.UTC);
         var commit = new CommitBuilder();
         commit.setCommitter(trimtab);
         commit.setAuthor(author == null ? trimtab : author(author, time));

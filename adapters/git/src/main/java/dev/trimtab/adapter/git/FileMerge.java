@@ -19,4 +19,10 @@ public interface FileMerge {
     default Optional<String> remove(String path, String present) throws BackendRefusedException {
         return Optional.of(present);
     }
+
+    /** The refusal of a change that would replace all of a file that others wrote. */
+    static BackendRefusedException ofOthers(String path) {
+        return new BackendRefusedException(
+                path + " is a file of others, and Trimtab would replace all of it; move or delete it in the repository");
+    }
 }

@@ -1,5 +1,13 @@
 package dev.trimtab.adapter.git;
 
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Predicate;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.Provenance;
+import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * A client whose objects are text files, or parts of them, in one branch of a Git repository. Each change is one commit. Thread-safe.
  *
  * <p>A translation makes its objects with {@link #file} and {@link #part}. Objects of another repository or branch are left as they are,
- * and count as deleted. Source: ADR 48.
+ * and count as deleted. A whole file that others have at one of the paths is never replaced. Source: ADR 48.
  */
 public final class GitClient implements SystemClient {
     /** A file that is the adapter's alone. */
@@ -53,10 +61,29 @@ public final class GitClient implements SystemClient {
     private final String prefix;
     private final FileMerge merge;
     private final Branch branch;
+    private volatile Fence fence = Fence.NONE;
+    private volatile @Nullable ClientContext context;
+    private volatile @Nullable Marks marks;
+
+    private record Marks(String below, Predicate<String> isMarked) {}
+
+    /** @param releases the keys of adopted objects, with what each is to be again */
+    private record Edit(
+            List<WantedObject> puts, List<ObjectKey> deletes, Map<ObjectKey, Optional<WantedObject>> releases) {
+        Edit(List<WantedObject> puts, List<ObjectKey> deletes) {
+            this(puts, deletes, Map.of());
+        }
+    }
 
     /** A client for whole files only. */
     public GitClient(GitSettings settings, Access access, java.nio.file.Path cacheFolder) {
         this(settings, access, cacheFolder, NO_MERGE);
+    }
+
+    /** A client for whole files that is used without the kit's ledger. It asks the fence before each push. */
+    public GitClient(GitSettings settings, Access access, java.nio.file.Path cacheFolder, Fence fence) {
+        this(settings, access, cacheFolder);
+        this.fence = fence;
     }
 
     /**
@@ -142,6 +169,50 @@ public final class GitClient implements SystemClient {
     }
 
     @Override
+    public void attach(ClientContext attached) {
+        context = attached;
+        fence = attached.fence();
+    }
+
+    /**
+     * Has the files below a folder listed as left behind, if they are not in the ledger and their text has the adapter's mark.
+     *
+     * @param below a path as for {@link #file}
+     */
+    public void listLeftBehind(String below, Predicate<String> isMarked) {
+        marks = new Marks(below, isMarked);
+    }
+
+    @Override
+    public Collection<String> leftBehind(TargetId target, URI system) throws BackendException {
+        Marks known = marks;
+        if (known == null || !system.equals(endpoint)) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>();
+        for (String path : list(known.below)) {
+            if (!isOwn(key(path)) && !isOwn(new ObjectKey(PART, endpoint, prefix + path)) && isMarked(path, known)) {
+                names.add("file '" + prefix + path + "'");
+            }
+        }
+        return names;
+    }
+
+    private boolean isMarked(String path, Marks known) throws BackendException {
+        try {
+            return texts(List.of(path)).values().stream().anyMatch(known.isMarked);
+        } catch (BackendRefusedException _) {
+            return false; // it is too large to be ours
+        }
+    }
+
+    /** Without a ledger, the caller knows its files. */
+    private boolean isOwn(ObjectKey key) {
+        ClientContext attached = context;
+        return attached == null || attached.ownership(key).isPresent();
+    }
+
+    @Override
     public boolean wantsEachTransaction() {
         return true;
     }
@@ -151,6 +222,7 @@ public final class GitClient implements SystemClient {
         return Optional.of(new Batch() {
             private final List<WantedObject> puts = new ArrayList<>();
             private final List<ObjectKey> deletes = new ArrayList<>();
+            private final Map<ObjectKey, Optional<WantedObject>> releases = new LinkedHashMap<>();
 
             @Override
             public void put(WantedObject object, boolean isKnown) {
@@ -163,32 +235,37 @@ public final class GitClient implements SystemClient {
             }
 
             @Override
+            public void release(ObjectKey key, Optional<WantedObject> original) {
+                releases.put(key, original);
+            }
+
+            @Override
             public void commit() throws BackendException {
-                write(at, transaction, puts, deletes);
+                write(at, transaction, new Edit(puts, deletes, releases));
             }
         });
     }
 
     @Override
     public void put(WantedObject object, boolean isKnown) throws BackendException {
-        write(object.key().endpoint(), Optional.empty(), List.of(object), List.of());
+        write(object.key().endpoint(), Optional.empty(), new Edit(List.of(object), List.of()));
     }
 
     @Override
     public void delete(ObjectKey key) throws BackendException {
-        write(key.endpoint(), Optional.empty(), List.of(), List.of(key));
+        write(key.endpoint(), Optional.empty(), new Edit(List.of(), List.of(key)));
     }
 
-    private void write(URI at, Optional<TransactionInfo> transaction, List<WantedObject> puts, List<ObjectKey> deletes)
+    private void write(URI at, Optional<TransactionInfo> transaction, Edit edit)
             throws BackendException {
         if (!at.equals(endpoint)) {
-            if (!puts.isEmpty()) {
+            if (!edit.puts.isEmpty()) {
                 throw new BackendRefusedException(at + " is not the adapter's repository and branch");
             }
             return;
         }
-        branch.commit(transaction, (files, inserter) -> {
-            List<FileChange> changes = changes(files, puts, deletes);
+        branch.commit(transaction, fence, (files, inserter) -> {
+            List<FileChange> changes = changes(files, edit);
             for (FileChange change : changes) {
                 byte[] content = change.after();
                 files.write(change.path(), content == null ? null : inserter.insert(Constants.OBJ_BLOB, content));
@@ -204,7 +281,7 @@ public final class GitClient implements SystemClient {
                         ? ""
                         : branch.read(files -> {
                             var diff = new StringBuilder();
-                            for (FileChange change : changes(files, puts, deletes)) {
+                            for (FileChange change : changes(files, new Edit(puts, deletes))) {
                                 diff.append(change.diff());
                             }
                             return diff.toString();
@@ -212,31 +289,73 @@ public final class GitClient implements SystemClient {
     }
 
     /** Deletions come first, so that a file can take the place of a folder. */
-    private List<FileChange> changes(Tree files, List<WantedObject> puts, List<ObjectKey> deletes)
-            throws IOException, BackendException {
-        Map<String, FileChange> changes = new LinkedHashMap<>();
-        for (ObjectKey key : deletes) {
+    private List<FileChange> changes(Tree files, Edit edit) throws IOException, BackendException {
+        Map<ObjectKey, FileChange> changes = new LinkedHashMap<>();
+        for (ObjectKey key : edit.deletes) {
             byte[] before = files.read(key.name()).orElse(null);
-            changes.put(
-                    key.name(),
-                    new FileChange(
-                            key.name(),
-                            before,
-                            before == null ? null : without(key, before),
-                            key.kind().equals(PART)));
+            if (before != null) {
+                byte[] after = isAdoptedElsewhere(key, edit) ? released(key, before, Optional.empty()) : without(key, before);
+                changes.put(key, change(key, before, after));
+            }
         }
-        for (WantedObject object : puts) {
-            String path = object.key().name();
-            byte[] before = files.read(path).orElse(null);
-            changes.put(
-                    path,
-                    new FileChange(
-                            path,
-                            before,
-                            with(object, before),
-                            object.key().kind().equals(PART)));
+        for (var release : edit.releases.entrySet()) {
+            ObjectKey key = release.getKey();
+            byte[] before = files.read(key.name()).orElse(null);
+            if (before != null) {
+                changes.put(key, change(key, before, released(key, before, release.getValue())));
+            }
         }
-        return changes.values().stream().filter(change -> !change.isEmpty()).toList();
+        for (WantedObject object : edit.puts) {
+            ObjectKey key = object.key();
+            byte[] before = files.read(key.name()).orElse(null);
+            changes.remove(new ObjectKey(key.kind().equals(FILE) ? PART : FILE, endpoint, key.name()));
+            changes.put(key, change(key, before, with(object, before)));
+        }
+        changes.values().removeIf(FileChange::isEmpty);
+        spareOthers(changes);
+        return List.copyOf(changes.values());
+    }
+
+    private static FileChange change(ObjectKey key, byte @Nullable [] before, byte @Nullable [] after) {
+        return new FileChange(key.name(), before, after, key.kind().equals(PART));
+    }
+
+    /** Whether an adopted file leaves only because the settings have another folder now. Nobody has removed it. */
+    private boolean isAdoptedElsewhere(ObjectKey key, Edit edit) {
+        boolean isAdopted = Optional.ofNullable(context)
+                .flatMap(attached -> attached.ownership(key))
+                .filter(ownership -> ownership.provenance() == Provenance.ADOPTED)
+                .isPresent();
+        return isAdopted
+                && (!key.name().startsWith(prefix)
+                        || edit.puts.stream()
+                                .anyMatch(put -> key.name().endsWith("/" + put.key().name().substring(prefix.length()))));
+    }
+
+    /** A released file stays: without our part, or as it was found. */
+    private byte[] released(ObjectKey key, byte[] before, Optional<WantedObject> original)
+            throws BackendRefusedException {
+        byte[] rest = without(key, before);
+        return rest != null
+                ? rest
+                : original.map(found -> found.body().path(TEXT).asText().getBytes(StandardCharsets.UTF_8))
+                        .orElse(before);
+    }
+
+    /** A whole file of others is not deleted, and a change that would replace it is refused. */
+    private void spareOthers(Map<ObjectKey, FileChange> changes) throws BackendException {
+        List<String> unknown = changes.entrySet().stream()
+                .filter(change -> change.getKey().kind().equals(FILE)
+                        && change.getValue().before() != null
+                        && !isOwn(change.getKey()))
+                .map(change -> change.getKey().name())
+                .toList();
+        for (String path : new TreeSet<>(branch.ofOthers(unknown))) {
+            FileChange change = changes.remove(new ObjectKey(FILE, endpoint, path));
+            if (change != null && change.after() != null) {
+                throw FileMerge.ofOthers(path);
+            }
+        }
     }
 
     private byte @Nullable [] without(ObjectKey key, byte[] before) throws BackendRefusedException {
@@ -259,7 +378,8 @@ public final class GitClient implements SystemClient {
         }
         if (key.kind().equals(PART) && !body.has(OURS)) {
             // The kit gives back the text that it found, but others may have edited the file since.
-            return before == null ? null : without(key, before);
+            byte[] rest = before == null ? null : without(key, before);
+            return before != null && rest == null ? body.path(TEXT).asText().getBytes(StandardCharsets.UTF_8) : rest;
         }
         String text = key.kind().equals(FILE)
                 ? body.path(TEXT).asText()

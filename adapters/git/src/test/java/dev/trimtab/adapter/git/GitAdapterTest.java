@@ -115,6 +115,42 @@ class GitAdapterTest {
     }
 
     @Test
+    void aFileOfOthersAtOneOfOurPathsRefusesTheChangeAndStays() throws Exception {
+        origin.push("live/shop/shelf/a.yaml", "name: a\nowner: ops\n");
+
+        assertThat(backend.preview(SHOP, configuration(ONE_SHELF)))
+                .extracting(Preview::text)
+                .singleElement()
+                .asString()
+                .contains("is a file of others");
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> apply(1, ONE_SHELF))
+                .withMessageContaining("live/shop/shelf/a.yaml is a file of others");
+        apply(2, "{}");
+
+        assertThat(origin.log()).hasSize(1);
+    }
+
+    @Test
+    void anAdoptedFileStaysWhenTheFolderOrTheRepositoryChanges() throws Exception {
+        apply(1, ONE_SHELF);
+        backend.release(SHOP);
+        apply(2, ONE_SHELF.replace("old", "new"));
+        backend.close();
+        backend = new GitAdapter().start(context.option("folder", ""));
+        apply(3, ONE_SHELF);
+        backend.close();
+
+        try (var other = new Origin(folder.resolve("other"))) {
+            backend = new GitAdapter().start(context.option("repository", other.path()));
+            apply(4, ONE_SHELF);
+
+            assertThat(other.files()).containsOnlyKeys("shop/shelf/a.yaml");
+        }
+        assertThat(origin.files()).containsOnlyKeys("live/shop/shelf/a.yaml", "shop/shelf/a.yaml");
+    }
+
+    @Test
     void aPreviewIsAUnifiedDiffAndPushesNothing() throws Exception {
         apply(1, ONE_SHELF);
 

@@ -42,6 +42,7 @@ public final class ConfigRepoAdapter implements Adapter {
         }
         var git = new GitClient(
                 GitSettings.of(context.options()), context.access(), context.cacheFolder(), new SharedFiles());
+        git.listLeftBehind("sites", SharedFiles::isMarked);
         return new ObjectsBackend(new SiteFiles(git, serial.equals("counter")), git, settings, context);
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
@@ -29,30 +30,33 @@ final class OnRamp {
 
     static void write(Site site, ConfigNode cluster, Output output) throws UntranslatableException {
         String folder = "onramp/" + cluster.key("name") + "/";
-        output.commented(folder + "hosts.ini", hosts(site, cluster));
+        output.part(folder + InventoryMerge.NAME, hosts(site, cluster));
         ObjectNode variables = variables(cluster);
         if (!variables.isEmpty()) {
             output.part(folder + "vars/main.yml", variables);
         }
     }
 
-    private static String hosts(Site site, ConfigNode cluster) {
+    /** See {@link InventoryMerge#merge}. */
+    private static ObjectNode hosts(Site site, ConfigNode cluster) {
         ConfigNode ssh = cluster.container("ssh");
-        String login =
-                ssh.optionalText("user").map(user -> " ansible_user=" + user).orElse("")
-                        + ssh.optionalText("private-key-file")
-                                .map(file -> " ansible_ssh_private_key_file=" + quoted(file))
-                                .orElse("");
+        ObjectNode login = Members.object();
+        ssh.optionalText("user").ifPresent(user -> login.put("ansible_user", user));
+        ssh.optionalText("private-key-file").ifPresent(file -> login.put("ansible_ssh_private_key_file", quoted(file)));
         List<ConfigNode> nodes = cluster.list("node", "name");
-        var text = new StringBuilder("[all]\n");
+        ObjectNode inventory = Members.object();
         for (ConfigNode node : nodes) {
-            text.append(node.key("name") + " ansible_host=" + site.host(node).sshHost() + login + "\n");
+            inventory
+                    .withObjectProperty("hosts")
+                    .putObject(node.key("name"))
+                    .put("ansible_host", site.host(node).sshHost())
+                    .setAll(login);
         }
         for (String group : GROUPS) {
-            text.append("\n[" + group + "_nodes]\n");
-            nodes.stream().filter(node -> isIn(node, group)).forEach(node -> text.append(node.key("name") + "\n"));
+            ArrayNode members = inventory.withObjectProperty("groups").putArray(group + "_nodes");
+            nodes.stream().filter(node -> isIn(node, group)).forEach(node -> members.add(node.key("name")));
         }
-        return text.toString();
+        return inventory;
     }
 
     /** Ansible reads a value as a Python literal if it can, so that a file {@code 1e3} would be a number. */

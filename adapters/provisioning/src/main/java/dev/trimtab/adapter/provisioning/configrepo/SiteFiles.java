@@ -49,6 +49,7 @@ final class SiteFiles implements Translation {
     public Omissions omissions() {
         return new Omissions()
                 .always("It is a note for people.", "description", "display-name")
+                .always("The server enforces it.", "protected")
                 .always(
                         "The Config Repo has only what its files need of it.",
                         "/organisation",

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
+import static dev.trimtab.adapter.provisioning.configrepo.SharedFiles.THEIRS;
+import static dev.trimtab.adapter.provisioning.configrepo.SharedFiles.OURS;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -32,8 +34,6 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  * parsed again, and refused if anything but our keys has changed.
  */
 final class YamlMerge {
-    private static final String OURS = "  # set by Trimtab";
-    private static final String THEIRS = "# before Trimtab: ";
     private static final int NODES_MAX = 100_000;
     private static final int DEPTH_MAX = 100;
 

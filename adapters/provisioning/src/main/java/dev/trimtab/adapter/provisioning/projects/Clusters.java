@@ -114,6 +114,12 @@ final class Clusters implements AutoCloseable {
         return cluster;
     }
 
+    /** The address of a cluster's API server; its name if that is not known. Does not wait for a change. */
+    String url(URI system) {
+        Cluster cluster = clusters.get(system);
+        return cluster == null ? system.toString() : cluster.connection().url();
+    }
+
     /** Whether another cluster of the configuration has this object on the same API server, as after a renaming. */
     boolean isWantedByAnother(Cluster cluster, ObjectKey key) {
         return clusters.values().stream()

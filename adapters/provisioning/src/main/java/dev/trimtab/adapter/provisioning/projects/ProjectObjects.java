@@ -47,6 +47,10 @@ final class ProjectObjects implements Translation {
                 : KubeKind.namespaced(kind.equals(BINDING) ? RBAC + "/v1" : "v1", kind.name());
     }
 
+    static ObjectKey key(ObjectKind kind, URI system, String namespace, String name) {
+        return new ObjectKey(kind, system, kind.equals(NAMESPACE) ? name : namespace + "/" + name);
+    }
+
     static String namespace(ObjectKey key) {
         return key.name().replaceFirst("/.*", "");
     }
@@ -81,8 +85,7 @@ final class ProjectObjects implements Translation {
         List<WantedObject> objects = new ArrayList<>();
         Adder adder = (kind, name) -> {
             ObjectNode body = kubeKind(kind).object(namespace, name, Map.of());
-            var key = new ObjectKey(kind, system, kind.equals(NAMESPACE) ? name : namespace + "/" + name);
-            objects.add(new WantedObject(key, system, project.path(), body));
+            objects.add(new WantedObject(key(kind, system, namespace, name), system, project.path(), body));
             return body;
         };
         ObjectNode metadata = adder.add(NAMESPACE, namespace).withObjectProperty("metadata");
@@ -137,6 +140,7 @@ final class ProjectObjects implements Translation {
     @Override
     public Omissions omissions() {
         return new Omissions()
+                .always("The server enforces it.", "protected")
                 .always(
                         "The adapter kubernetes sends only projects.",
                         Stream.concat(

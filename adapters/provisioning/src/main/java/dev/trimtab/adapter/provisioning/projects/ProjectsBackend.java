@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.provisioning.projects;
 
+import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,12 +34,17 @@ final class ProjectsBackend implements Backend {
 
     @Override
     public void apply(TargetId target, Configuration configuration) throws BackendException {
+        apply(target, configuration, ChangeInfo.NONE);
+    }
+
+    @Override
+    public void apply(TargetId target, Configuration configuration, ChangeInfo change) throws BackendException {
         try {
             clusters.configure(target, configuration.json());
         } catch (IOException e) {
             throw new BackendUnavailableException("the addresses of the clusters cannot be stored: " + e.getMessage());
         }
-        objects.apply(target, configuration);
+        objects.apply(target, configuration, change);
     }
 
     @Override
@@ -55,6 +62,16 @@ final class ProjectsBackend implements Backend {
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration) {
         return objects.preview(target, configuration);
+    }
+
+    @Override
+    public List<Preview> preview(TargetId target, Configuration configuration, boolean isUndo) {
+        return objects.preview(target, configuration, isUndo);
+    }
+
+    @Override
+    public Optional<EffectAnalyzer> effectAnalyzer() {
+        return objects.effectAnalyzer();
     }
 
     @Override

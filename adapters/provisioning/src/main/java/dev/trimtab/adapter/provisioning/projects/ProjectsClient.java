@@ -1,5 +1,12 @@
 package dev.trimtab.adapter.provisioning.projects;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.Objects;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,14 +27,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes projects to API servers. It deletes only objects that carry its annotation, whatever the ledger says. */
+/** Writes projects to API servers. It deletes only objects that are in the ledger and carry its annotation. */
 final class ProjectsClient implements SystemClient {
     /** On what the adapter made. The value is the target. */
-    private static final String CREATED_BY = "trimtab.dev/created-by";
+    static final String CREATED_BY = "trimtab.dev/created-by";
     /** A cluster's administrator puts it on a namespace that the target may use. */
     private static final String SHARED_WITH = "trimtab.dev/shared-with";
 
     private final Clusters clusters;
+    private volatile @Nullable ClientContext context;
 
     ProjectsClient(Clusters clusters) {
         this.clusters = clusters;
@@ -41,6 +49,25 @@ final class ProjectsClient implements SystemClient {
                 ProjectObjects.QUOTA,
                 ProjectObjects.ACCOUNT,
                 ProjectObjects.BINDING);
+    }
+
+    @Override
+    public void attach(ClientContext attached) {
+        context = attached;
+    }
+
+    private ClientContext context() {
+        return Objects.requireNonNull(context);
+    }
+
+    @Override
+    public boolean hasDestructiveEffects() {
+        return true;
+    }
+
+    @Override
+    public List<DestructiveEffect> effects(List<ObjectChange> changes) {
+        return new ProjectEffects(clusters, changes).all();
     }
 
     @Override
@@ -58,18 +85,28 @@ final class ProjectsClient implements SystemClient {
             return;
         }
         if (object.body().path("metadata").has("resourceVersion")) {
-            delete(key); // the kit restores what it found here first; the annotation says whose that is
+            release(key, Optional.of(object)); // the kit gives back what it found here
             return;
         }
         try {
-            cluster.noteHeld(key, apply(cluster, key, object.body().deepCopy()));
+            ObjectNode held = apply(cluster, key, object.body().deepCopy());
+            identify(key, held);
+            cluster.noteHeld(key, held);
         } catch (BackendRefusedException e) {
             cluster.noteRefused(key, e.reason());
             throw e;
         }
     }
 
-    private static ObjectNode apply(Cluster cluster, ObjectKey key, ObjectNode body) throws BackendException {
+    /** So the kit knows when a name stands for another object, as after a new address that leads to another cluster. */
+    private void identify(ObjectKey key, JsonNode held) {
+        JsonNode uid = held.at("/metadata/uid");
+        if (uid.isTextual()) {
+            context().identify(key, uid);
+        }
+    }
+
+    private ObjectNode apply(Cluster cluster, ObjectKey key, ObjectNode body) throws BackendException {
         String name = ProjectObjects.namespace(key);
         Optional<ObjectNode> namespace = cluster.client().get(KubeKind.NAMESPACE, "", name);
         if (namespace.filter(ProjectsClient::isTerminating).isPresent()) {
@@ -93,7 +130,32 @@ final class ProjectsClient implements SystemClient {
         } else if (!isNamespace) {
             throw new BackendRefusedException("others made the " + key.kind() + " " + key.name());
         }
+        context().fence().check();
         return cluster.client().apply(ProjectObjects.kubeKind(key.kind()), body);
+    }
+
+    /** There is no mark to take off: an adopted object had the annotation already, or never got it. */
+    @Override
+    public void release(ObjectKey key, Optional<WantedObject> original) throws BackendException {
+        Cluster cluster = clusters.get(key.endpoint());
+        if (original.isPresent()
+                && !key.kind().equals(ProjectObjects.CONNECTION)
+                && !clusters.isWantedByAnother(cluster, key)
+                && get(cluster, key)
+                        .filter(held -> !isTerminating(held))
+                        .filter(held -> has(held, CREATED_BY, cluster) || has(held, SHARED_WITH, cluster))
+                        .isPresent()) {
+            context().fence().check();
+            cluster.client().apply(ProjectObjects.kubeKind(key.kind()), asFound(original.get().body()));
+        }
+        cluster.noteHeld(key, null);
+    }
+
+    /** What the adapter may have written of an object. */
+    private static ObjectNode asFound(ObjectNode found) {
+        ObjectNode body = found.deepCopy().retain("apiVersion", "kind", "metadata", "spec", "subjects", "roleRef");
+        body.withObjectProperty("metadata").retain("name", "namespace", "labels", "annotations");
+        return body;
     }
 
     @Override
@@ -104,6 +166,7 @@ final class ProjectsClient implements SystemClient {
                 && get(cluster, key)
                         .filter(held -> has(held, CREATED_BY, cluster) && !isTerminating(held))
                         .isPresent()) {
+            context().fence().check();
             cluster.client()
                     .delete(
                             ProjectObjects.kubeKind(key.kind()),
@@ -130,6 +193,7 @@ final class ProjectsClient implements SystemClient {
                 cluster.noteRead(key, object);
             }
             if (object != null) {
+                identify(key, object);
                 held.put(key, object);
             }
         }
@@ -175,6 +239,29 @@ final class ProjectsClient implements SystemClient {
 
     private static boolean isTerminating(JsonNode object) {
         return object.path("metadata").has("deletionTimestamp");
+    }
+
+    @Override
+    public Collection<String> leftBehind(TargetId target, URI system) throws BackendException {
+        Cluster cluster = clusters.get(system);
+        List<String> names = new ArrayList<>();
+        for (ObjectKind kind : kinds().subList(1, kinds().size())) {
+            for (JsonNode object : cluster.client().list(ProjectObjects.kubeKind(kind), "", "")) {
+                ObjectKey key = ProjectObjects.key(
+                        kind,
+                        system,
+                        object.at("/metadata/namespace").asText(),
+                        object.at("/metadata/name").asText());
+                if (has(object, CREATED_BY, cluster)
+                        && !isTerminating(object)
+                        && context().ownership(key).isEmpty()
+                        && !cluster.wants(key)
+                        && !clusters.isWantedByAnother(cluster, key)) {
+                    names.add(kind + " '" + key.name() + "'");
+                }
+            }
+        }
+        return names;
     }
 
     @Override

@@ -124,6 +124,71 @@ final class SharedFilesTest {
                 .hasMessageNotContaining("hunter2");
     }
 
+    private String mergeHosts(String present) throws Exception {
+        return files.merge("hosts.ini", Optional.of(present), new ObjectMapper().readTree("""
+                {"hosts": {"n1": {"ansible_host": "10.0.0.1"}, "n2": {"ansible_host": "10.0.0.2"}},
+                 "groups": {"master_nodes": ["n1"], "worker_nodes": ["n2"]}}"""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n"})
+    void anInventoryKeepsEveryLineOfOthers(String lineBreak) throws Exception {
+        String theirs = """
+                [all]  # the lab
+                n1 ansible_host=10.9.0.2 ansible_port=2222 ansible_password='a # b'
+                #n3 ansible_host=10.9.0.3
+
+                [master_nodes]
+                n1
+                n2
+
+                [all:vars]
+                n2=1
+                """.replace("\n", lineBreak);
+
+        String merged = mergeHosts(theirs);
+
+        assertThat(merged).isEqualTo("""
+                [all]  # the lab
+                n1 ansible_host=10.9.0.2 ansible_port=2222 ansible_password='a # b'
+                n1 ansible_host=10.0.0.1  # set by Trimtab: ansible_host
+                n2 ansible_host=10.0.0.2  # set by Trimtab: ansible_host
+                #n3 ansible_host=10.9.0.3
+
+                [master_nodes]
+                n1
+                # before Trimtab: n2
+
+                [all:vars]
+                n2=1
+
+                [worker_nodes]  # set by Trimtab
+                n2  # set by Trimtab
+                """.replace("\n", lineBreak));
+        assertThat(mergeHosts(merged)).isEqualTo(merged);
+        assertThat(files.remove("hosts.ini", merged)).contains(theirs);
+    }
+
+    @Test
+    void whatOthersAddToOurLinesAndGroupsOfAnInventoryStays() throws Exception {
+        String ours = mergeHosts("");
+        assertThat(files.remove("hosts.ini", ours)).isEmpty();
+        assertThat(mergeHosts("# " + Output.NOTICE + "[all]\nold ansible_host=10.0.0.9\n")).isEqualTo(ours);
+
+        String merged = mergeHosts(ours.replace("10.0.0.2", "10.0.0.2 ansible_port=2222") + "w1\n");
+
+        assertThat(mergeHosts(merged)).isEqualTo(merged);
+        assertThat(files.remove("hosts.ini", merged)).contains("[all]\nn2 ansible_port=2222\n\n[worker_nodes]\nw1\n");
+    }
+
+    @Test
+    void variablesOfAHostInTheWrongGroupRefuseTheChangeWithoutBeingQuoted() {
+        assertThatThrownBy(() -> mergeHosts("[master_nodes]\nn2 ansible_password=hunter2\n"))
+                .isInstanceOf(BackendRefusedException.class)
+                .hasMessageContaining("n2 does not belong to [master_nodes]")
+                .hasMessageNotContaining("hunter2");
+    }
+
     @Test
     void aSerialIsAHashOfTheRecordsOrCountsTheChanges() {
         String first = zone("a", false, "");
