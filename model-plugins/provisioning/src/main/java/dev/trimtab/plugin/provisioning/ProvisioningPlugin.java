@@ -1,11 +1,18 @@
 package dev.trimtab.plugin.provisioning;
 
+import dev.trimtab.model.ProposedChange;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import dev.trimtab.model.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.model.YangResources;
 
-/** Model {@code provisioning} 1.0.0. All its constraints are in the YANG, and the engine brings the modules that it imports. */
+/** Model {@code provisioning} 1.0.0. All its constraints but {@link Protection} are in the YANG. The engine brings the modules that it imports. */
 public final class ProvisioningPlugin implements ModelPlugin {
     public static final ModelId ID = new ModelId("provisioning", "1.0.0");
 
@@ -19,5 +26,20 @@ public final class ProvisioningPlugin implements ModelPlugin {
     @Override
     public ModelDescription describe() {
         return description;
+    }
+
+    @Override
+    public Set<Path> validatedPaths() {
+        return Protection.WATCHED.keySet();
+    }
+
+    @Override
+    public Map<Path, Set<Path>> contextPaths() {
+        return Protection.WATCHED;
+    }
+
+    @Override
+    public List<Violation> validate(TargetId target, ProposedChange change) {
+        return change.isAutomaticUndo() ? List.of() : new Protection(change).violations();
     }
 }
