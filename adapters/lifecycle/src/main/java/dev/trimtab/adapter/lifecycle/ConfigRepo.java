@@ -196,7 +196,6 @@ final class ConfigRepo {
                 String name = cluster.getKey();
                 rest.put(name, write(git, batch, name, cluster.getValue(), files.getOrDefault(name, Set.of())));
             }
-            shared.fence().check();
             batch.commit();
         } catch (UntranslatableException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
@@ -273,7 +272,8 @@ final class ConfigRepo {
                 client = new GitClient(
                         settings,
                         shared.access(),
-                        shared.cacheFolder().resolve("git").resolve(Owner.digest(now.name() + "/" + now.folder())));
+                        shared.cacheFolder().resolve("git").resolve(Owner.digest(now.name() + "/" + now.folder())),
+                        shared.fence());
             } catch (IllegalArgumentException e) {
                 throw new BackendRefusedException(
                         "the Config Repo '" + now.name() + "' cannot be used: " + e.getMessage());

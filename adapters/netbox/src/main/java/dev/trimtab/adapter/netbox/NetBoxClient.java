@@ -3,14 +3,17 @@ package dev.trimtab.adapter.netbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,6 +56,26 @@ final class NetBoxClient implements SystemClient {
     @Override
     public boolean wantsEachTransaction() {
         return true;
+    }
+
+    @Override
+    public boolean movesInPlace(ObjectKind kind) {
+        return Kind.of(kind).movesInPlace();
+    }
+
+    @Override
+    public boolean hasDestructiveEffects() {
+        return true;
+    }
+
+    @Override
+    public List<DestructiveEffect> effects(List<ObjectChange> changes) {
+        return Deletions.effects(changes);
+    }
+
+    @Override
+    public Collection<String> leftBehind(TargetId target, URI system) throws BackendException {
+        return isPresent(system) ? TaggedObjects.leftBehind(api, context()) : List.of();
     }
 
     @Override
