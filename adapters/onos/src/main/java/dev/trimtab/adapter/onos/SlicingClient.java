@@ -1,5 +1,9 @@
 package dev.trimtab.adapter.onos;
 
+import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.TransactionInfo;
@@ -99,6 +103,29 @@ final class SlicingClient implements SystemClient {
         Slicing wanted = Slicing.ofBody(puts.getFirst().body());
         fabric.requireOwn(held, wanted.owner());
         return Optional.of(SlicingPreview.of(held, wanted));
+    }
+
+    @Override
+    public boolean hasDestructiveEffects() {
+        return true;
+    }
+
+    @Override
+    public List<DestructiveEffect> effects(List<ObjectChange> changes) {
+        List<DestructiveEffect> effects = new ArrayList<>();
+        for (ObjectChange change : changes) {
+            if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)) {
+                SlicingPreview.interruption(Slicing.ofBody(before.body()), Slicing.ofBody(after.body()))
+                        .ifPresent(text -> effects.add(new DestructiveEffect(
+                                after.system().toString(), DestructiveEffect.Kind.INTERRUPT, site(after), text)));
+            }
+        }
+        return effects;
+    }
+
+    /** Whoever may read it knows the names of its slices. */
+    private static Path site(WantedObject slicing) {
+        return Path.of(slicing.origin().elements().getFirst());
     }
 
     @Override

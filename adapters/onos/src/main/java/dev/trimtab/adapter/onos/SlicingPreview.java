@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.onos;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,15 +12,15 @@ import java.util.stream.Collectors;
 
 /** Says what a change does to a fabric, and which slices it interrupts. */
 final class SlicingPreview {
+    private static final Comparator<String> BY_NUMBER = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
     private SlicingPreview() {}
 
     static String of(Slicing held, Slicing wanted) {
         var text = new StringBuilder();
-        Set<String> slices =
-                new TreeSet<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+        Set<String> slices = new TreeSet<>(BY_NUMBER);
         slices.addAll(held.defaults().keySet());
         slices.addAll(wanted.defaults().keySet());
-        List<String> interrupted = new ArrayList<>();
         for (String id : slices) {
             boolean was = held.defaults().containsKey(id);
             boolean stays = wanted.defaults().containsKey(id);
@@ -31,7 +32,6 @@ final class SlicingPreview {
                         .append('\n');
                 continue;
             }
-            interrupted.add(slice);
             if (!Onos.same(
                     held.document().path("slices").path(id),
                     wanted.document().path("slices").path(id))) {
@@ -44,12 +44,24 @@ final class SlicingPreview {
                 text.append("update the classifiers of slice ").append(slice).append('\n');
             }
         }
-        if (!held.hasSlicesOf(wanted) && !interrupted.isEmpty()) {
-            return "This interrupts the slices " + String.join(", ", interrupted)
-                    + ": ONOS has to remove all slices and create them again. Meanwhile their traffic is best effort.\n"
-                    + text;
+        Optional<String> interruption = interruption(held, wanted);
+        if (interruption.isPresent()) {
+            return "This " + interruption.get() + ".\n" + text;
         }
         return text.isEmpty() && !held.hasSlicesOf(wanted) ? "update the default slice\n" : text.toString();
+    }
+
+    /** Says which slices stay and are interrupted all the same; empty if none is. */
+    static Optional<String> interruption(Slicing held, Slicing wanted) {
+        String staying = held.defaults().keySet().stream()
+                .filter(wanted.defaults()::containsKey)
+                .sorted(BY_NUMBER)
+                .map(id -> wanted.name(id) + " (" + id + ")")
+                .collect(Collectors.joining(", "));
+        return held.hasSlicesOf(wanted) || staying.isEmpty()
+                ? Optional.empty()
+                : Optional.of("interrupts the slices " + staying
+                        + ": ONOS has to remove all slices and create them again. Meanwhile their traffic is best effort");
     }
 
     private static Set<Map.Entry<String, String>> classifiers(Slicing slicing, String id) {
