@@ -16,6 +16,7 @@ before(
     await portal.request('POST', '/api/v1/targets', { name: 'works', ...target });
     await portal.request('PATCH', DATA, shared);
     await portal.request('PUT', `${DATA}?path=/site[site-id=berlin]`, configuration);
+    await portal.request('DELETE', `${DATA}?path=/site[site-id=berlin]/slice[slice-id=robots]/upf`);
   },
   { timeout: 180_000 },
 );
