@@ -25,10 +25,8 @@ final class Bodies {
 
     /** What the network functions know a slice by, whatever its name and PLMN. Written as in the model. */
     static String snssai(JsonNode slice) {
-        return "sst %x and sd %s"
-                .formatted(
-                        slice.at("/slice-id/sst").asInt(),
-                        slice.at("/slice-id/sd").asText().toLowerCase(Locale.ROOT));
+        return "sst " + Integer.toHexString(slice.path("slice-id").path("sst").asInt()) + " and sd "
+                + slice.path("slice-id").path("sd").asText().toLowerCase(Locale.ROOT);
     }
 
     static String plmn(JsonNode slice) {

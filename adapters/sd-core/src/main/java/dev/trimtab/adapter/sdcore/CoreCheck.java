@@ -86,9 +86,20 @@ final class CoreCheck {
                 }
             }
         }
-        if (hasNewRange || needed > Math.max(Rules.AT_CORE_MAX, RuleRoom.count(before.values().stream()))) {
+        boolean isWorse = needed > Rules.AT_CORE_MAX
+                && (needed > RuleRoom.count(before.values().stream()) || pushesOut(before, after));
+        if (hasNewRange || isWorse) {
             refuseRules(needed);
         }
+    }
+
+    /** Whether a slice that is not written would lose its flow numbers to those that come before it now. */
+    private boolean pushesOut(Map<String, JsonNode> before, Map<String, JsonNode> after) {
+        Set<String> written = Bodies.byName(puts(Kinds.NETWORK_SLICE)).keySet();
+        return after.entrySet().stream()
+                .filter(slice -> !written.contains(slice.getKey()))
+                .anyMatch(slice -> RuleRoom.lastNumber(slice.getValue(), before.values()) <= Rules.AT_CORE_MAX
+                        && RuleRoom.lastNumber(slice.getValue(), after.values()) > Rules.AT_CORE_MAX);
     }
 
     private void refuseRules(int needed) {

@@ -10,7 +10,6 @@ import dev.trimtab.adapter.kit.objects.ObjectKind;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,7 +30,8 @@ final class CoreObjects {
 
     /** See {@link ClientContext#accepted}. */
     Map<String, JsonNode> accepted(URI endpoint, ObjectKind kind) {
-        return Objects.requireNonNull(context).accepted(kind, endpoint);
+        ClientContext attached = context;
+        return attached == null ? Map.of() : attached.accepted(kind, endpoint);
     }
 
     Set<String> names(URI core, ObjectKind kind) throws BackendException {

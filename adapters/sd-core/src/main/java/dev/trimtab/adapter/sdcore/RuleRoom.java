@@ -1,12 +1,14 @@
 package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +27,14 @@ final class RuleRoom {
 
     private RuleRoom() {}
 
-    /** @param isStored whether the core has it unsplit */
-    private record Range(WantedObject slice, JsonNode rule, boolean isStored) {}
+    /** How the core has a range; in this order they get room. */
+    private enum Held {
+        SPLIT,
+        NOT_YET,
+        WHOLE
+    }
+
+    private record Range(WantedObject slice, JsonNode rule, Held held) {}
 
     static void settle(Combination all) {
         all.objects(Kinds.NETWORK_SLICE).forEach((core, slices) -> split(all, slices, ofCore(all, core, slices)));
@@ -45,7 +53,7 @@ final class RuleRoom {
         Map<ObjectKey, List<JsonNode>> changed = new HashMap<>();
         for (Range range : wide(all, slices)) {
             int more = Rules.pieces(range.rule()) - 1;
-            if (more <= room) {
+            if (more <= room || range.held() == Held.SPLIT) {
                 room -= more;
                 List<JsonNode> rules = changed.computeIfAbsent(
                         range.slice().key(),
@@ -65,21 +73,24 @@ final class RuleRoom {
         }
     }
 
-    /** One that was never split takes no room from those that are. Then those that deny come first. */
+    /** In the order in which they get room; of those that the core has alike, those that deny come first. */
     private static List<Range> wide(Combination all, List<WantedObject> slices) {
         return slices.stream()
                 .flatMap(slice -> Bodies.rules(slice.body()).stream()
                         .filter(rule -> Rules.pieces(rule) > 1)
-                        .map(rule -> new Range(
-                                slice,
-                                rule,
-                                all.accepted(slice.key())
-                                        .filter(held -> Rules.has(held, rule))
-                                        .isPresent())))
-                .sorted(Comparator.comparing(Range::isStored)
+                        .map(rule -> new Range(slice, rule, held(all, slice, rule))))
+                .sorted(Comparator.comparing(Range::held)
                         .thenComparing(
                                 range -> range.rule().path("action").asText().equals("permit")))
                 .toList();
+    }
+
+    private static Held held(Combination all, WantedObject slice, JsonNode rule) {
+        JsonNode accepted = all.accepted(slice.key()).orElse(MissingNode.getInstance());
+        if (Rules.has(accepted, rule)) {
+            return Held.WHOLE;
+        }
+        return Rules.split(rule).stream().allMatch(piece -> Rules.has(accepted, piece)) ? Held.SPLIT : Held.NOT_YET;
     }
 
     private static void tellSkipped(Combination all, Range range) {
@@ -97,7 +108,7 @@ final class RuleRoom {
             return;
         }
         for (WantedObject slice : slices) {
-            int last = count(ofCore.stream().filter(other -> NUMBERING.compare(other, slice.body()) <= 0));
+            int last = lastNumber(slice.body(), ofCore);
             if (last > Rules.AT_CORE_MAX) {
                 all.differs(
                         slice.origin(),
@@ -106,6 +117,11 @@ final class RuleRoom {
                                 + " filtering rules together, so the flow numbers of this slice overflow.");
             }
         }
+    }
+
+    /** Which of the core's rules the last one of a slice is, from 1. */
+    static int lastNumber(JsonNode slice, Collection<JsonNode> ofCore) {
+        return count(ofCore.stream().filter(other -> NUMBERING.compare(other, slice) <= 0));
     }
 
     static int count(Stream<? extends JsonNode> slices) {

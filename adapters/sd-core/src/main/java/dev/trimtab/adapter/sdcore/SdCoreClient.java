@@ -12,6 +12,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
@@ -86,7 +87,20 @@ final class SdCoreClient implements SystemClient {
         }
         write(key, object.body(), isKnown, longer);
         provisioning.noteHeld(key, object.body());
-        subscribers.noteWritten(key.endpoint(), Bodies.imsis(object.body()));
+        serveBystanders(key, object.body());
+    }
+
+    /** To write a group as the core has it serves its members, and changes nothing else. */
+    private void serveBystanders(ObjectKey written, JsonNode body) throws BackendException {
+        for (ObjectKey group : Bystanders.of(objects, written, body)) {
+            if (objects.read(group).orElse(null) instanceof ObjectNode held) {
+                write(
+                        group,
+                        held,
+                        true,
+                        provisioning.ofWrite(new WantedObject(group, group.endpoint(), Path.ROOT, held), false));
+            }
+        }
     }
 
     /** The core removes the records under a slice's MCC and MNC only when the slice loses its groups, not when it gets other codes. */
@@ -131,6 +145,7 @@ final class SdCoreClient implements SystemClient {
             answer.orRefuse(key.toString());
         }
         provisioning.noteDeleted(key);
+        serveBystanders(key, MissingNode.getInstance());
     }
 
     @Override

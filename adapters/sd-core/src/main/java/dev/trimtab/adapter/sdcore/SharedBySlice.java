@@ -61,6 +61,9 @@ final class SharedBySlice {
     }
 
     private void agreeOnPool(String dnn, List<WantedObject> ofDnn) {
+        if (ofDnn.size() == 1) {
+            return;
+        }
         String inUse = domainInUse(dnn);
         JsonNode owner = first(
                         ofDnn, group -> group.path(Bodies.DOMAIN).asText().equals(inUse))

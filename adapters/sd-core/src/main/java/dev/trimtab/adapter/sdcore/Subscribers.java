@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,9 +52,6 @@ final class Subscribers {
     private final DurableFile file;
     private final ObjectNode reports;
 
-    /** Whom each core has served since their group was written. */
-    private final Map<URI, Set<String>> seen = new ConcurrentHashMap<>();
-
     private Subscribers(JsonHttp http, Clock clock, DurableFile file, ObjectNode reports) {
         this.http = http;
         this.clock = clock;
@@ -72,8 +68,8 @@ final class Subscribers {
     }
 
     /**
-     * The IMSIs of the subscribers who are in no network: the core knows their SIM keys, but learned them after their group, or
-     * has dropped them when they left the group of another target. None, when the core does not tell.
+     * The IMSIs of the subscribers who are in no network: the core knows their SIM keys, but learned them after their group. None, when
+     * the core does not tell.
      */
     Set<String> unserved(URI core) throws BackendException {
         Set<String> unserved = new HashSet<>();
@@ -81,16 +77,8 @@ final class Subscribers {
         for (JsonNode subscriber : list(core)) {
             (subscriber.path("plmnID").asText().isEmpty() ? unserved : served).add(imsi(subscriber.path("ueId")));
         }
-        Set<String> earlier = seen.computeIfAbsent(core, _ -> ConcurrentHashMap.newKeySet());
-        unserved.addAll(earlier);
-        earlier.addAll(served);
         unserved.removeAll(served);
         return unserved;
-    }
-
-    /** A group with these members was written. Who is not served now has no SIM keys. */
-    void noteWritten(URI core, Set<String> imsis) {
-        seen.getOrDefault(core, new HashSet<>()).removeAll(imsis);
     }
 
     private JsonNode list(URI core) throws BackendException {

@@ -22,6 +22,7 @@ public final class Combination {
     private final ConfigNode configuration;
     private final Map<URI, SystemContent> all;
     private final Map<URI, List<WantedObject>> replaced = new HashMap<>();
+    private final Map<ObjectKind, Map<URI, List<WantedObject>>> byKind = new HashMap<>();
     private final Held held;
     private final List<Remark> remarks = new ArrayList<>();
 
@@ -54,8 +55,12 @@ public final class Combination {
         return configuration;
     }
 
-    /** The wanted objects of one kind, by endpoint. */
+    /** The wanted objects of one kind, by endpoint. The map and its lists must not be changed. */
     public Map<URI, List<WantedObject>> objects(ObjectKind kind) {
+        return byKind.computeIfAbsent(kind, this::collect);
+    }
+
+    private Map<URI, List<WantedObject>> collect(ObjectKind kind) {
         return new TreeMap<>(all)
                 .values().stream()
                         .flatMap(part -> part.objects().stream())
@@ -83,6 +88,7 @@ public final class Combination {
     public void replace(WantedObject object, ObjectNode body) {
         SystemContent content = Objects.requireNonNull(all.get(object.system()));
         List<WantedObject> objects = replaced.computeIfAbsent(object.system(), _ -> new ArrayList<>(content.objects()));
+        byKind.remove(object.key().kind());
         var replacement = new WantedObject(object.key(), object.system(), object.origin(), body);
         int at = SystemContent.search(objects, object.key());
         if (at >= 0) {
