@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.Path;
@@ -19,12 +20,12 @@ import java.util.stream.Stream;
  * The objects of all parts of one configuration, for what a system keeps only once although several objects name it. Not thread-safe.
  */
 public final class Combination {
-    private final ConfigNode configuration;
     private final Map<URI, SystemContent> all;
     private final Map<URI, List<WantedObject>> replaced = new HashMap<>();
     private final Map<ObjectKind, Map<URI, List<WantedObject>>> byKind = new HashMap<>();
     private final Held held;
     private final List<Remark> remarks = new ArrayList<>();
+    private ConfigNode configuration = ConfigNode.root(MissingNode.getInstance());
 
     /** What the systems have accepted, as one target sees it. */
     interface Held {
@@ -44,10 +45,15 @@ public final class Combination {
     }
 
     /** @param all gets the replacements and refusals */
-    Combination(ConfigNode configuration, Map<URI, SystemContent> all, Held held) {
-        this.configuration = configuration;
+    Combination(Map<URI, SystemContent> all, Held held) {
         this.all = all;
         this.held = held;
+    }
+
+    /** Says which configuration the objects were made from. */
+    Combination of(ConfigNode root) {
+        configuration = root;
+        return this;
     }
 
     /** The whole configuration, to find the node that a remark is about. What is read here does not count as sent. */

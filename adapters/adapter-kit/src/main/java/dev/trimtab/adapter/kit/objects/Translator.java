@@ -97,7 +97,7 @@ final class Translator {
         }
         Map<URI, SystemContent> all =
                 assembly.hasConflicts() || !misread.systems().isEmpty() ? inOrder(misread) : assembly.contents();
-        var combination = new Combination(root, all, held);
+        var combination = new Combination(all, held).of(root);
         translation.combine(combination);
         List<Remark> ofWhole = Stream.concat(
                         refusals(all.values().stream().map(SystemContent::violations)), combination.remarks().stream())
