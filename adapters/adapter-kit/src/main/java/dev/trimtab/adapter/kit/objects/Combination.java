@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.Path;
@@ -19,11 +20,12 @@ import java.util.stream.Stream;
  * The objects of all parts of one configuration, for what a system keeps only once although several objects name it. Not thread-safe.
  */
 public final class Combination {
-    private final ConfigNode configuration;
     private final Map<URI, SystemContent> all;
     private final Map<URI, List<WantedObject>> replaced = new HashMap<>();
+    private final Map<ObjectKind, Map<URI, List<WantedObject>>> byKind = new HashMap<>();
     private final Held held;
     private final List<Remark> remarks = new ArrayList<>();
+    private ConfigNode configuration = ConfigNode.root(MissingNode.getInstance());
 
     /** What the systems have accepted, as one target sees it. */
     interface Held {
@@ -43,10 +45,15 @@ public final class Combination {
     }
 
     /** @param all gets the replacements and refusals */
-    Combination(ConfigNode configuration, Map<URI, SystemContent> all, Held held) {
-        this.configuration = configuration;
+    Combination(Map<URI, SystemContent> all, Held held) {
         this.all = all;
         this.held = held;
+    }
+
+    /** Says which configuration the objects were made from. */
+    Combination of(ConfigNode root) {
+        configuration = root;
+        return this;
     }
 
     /** The whole configuration, to find the node that a remark is about. What is read here does not count as sent. */
@@ -54,8 +61,12 @@ public final class Combination {
         return configuration;
     }
 
-    /** The wanted objects of one kind, by endpoint. */
+    /** The wanted objects of one kind, by endpoint. The map and its lists must not be changed. */
     public Map<URI, List<WantedObject>> objects(ObjectKind kind) {
+        return byKind.computeIfAbsent(kind, this::collect);
+    }
+
+    private Map<URI, List<WantedObject>> collect(ObjectKind kind) {
         return new TreeMap<>(all)
                 .values().stream()
                         .flatMap(part -> part.objects().stream())
@@ -83,6 +94,7 @@ public final class Combination {
     public void replace(WantedObject object, ObjectNode body) {
         SystemContent content = Objects.requireNonNull(all.get(object.system()));
         List<WantedObject> objects = replaced.computeIfAbsent(object.system(), _ -> new ArrayList<>(content.objects()));
+        byKind.remove(object.key().kind());
         var replacement = new WantedObject(object.key(), object.system(), object.origin(), body);
         int at = SystemContent.search(objects, object.key());
         if (at >= 0) {
