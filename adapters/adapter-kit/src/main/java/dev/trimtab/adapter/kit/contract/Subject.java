@@ -20,7 +20,7 @@ public interface Subject {
     /**
      * An object at a system.
      *
-     * @param node the path of the effect that names its deletion
+     * @param node the path of the effect that names its deletion; the root if it needs none, because an undo brings all of it back
      * @param undescribed what it has that the model does not describe, in any form that stays the same while that does
      */
     record Held(Path node, String undescribed) {}

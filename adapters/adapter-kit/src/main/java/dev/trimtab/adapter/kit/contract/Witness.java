@@ -113,7 +113,7 @@ final class Witness {
                         .anyMatch(effect -> effect.kind() != DestructiveEffect.Kind.INTERRUPT
                                 && effect.path().equals(object.node())))
                 .orElse(true);
-        if (!isNamed) {
+        if (!isNamed && !object.node().isRoot()) {
             throw new AssertionError(name + " was deleted, and no effect named " + object.node() + ": " + step.effects);
         }
     }
