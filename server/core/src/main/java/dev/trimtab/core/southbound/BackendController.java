@@ -22,6 +22,7 @@ import dev.trimtab.core.southbound.reconcile.Reconciler;
 import dev.trimtab.core.southbound.reconcile.Releases;
 import dev.trimtab.core.southbound.reconcile.Results;
 import dev.trimtab.core.southbound.reconcile.SentRevisions;
+import dev.trimtab.core.southbound.reconcile.UnrestoredBackend;
 import dev.trimtab.core.southbound.state.Accounting;
 import dev.trimtab.core.southbound.state.InitialSync;
 import dev.trimtab.core.southbound.state.Observation;
@@ -68,6 +69,7 @@ final class BackendController implements Controller {
             Results results,
             Releases releases,
             RevisionMarks marks,
+            UnrestoredTargets unrestored,
             LongFunction<Optional<CommittedTransaction>> log,
             InitialSync initialSync,
             Adoption adoption,
@@ -181,6 +183,7 @@ final class BackendController implements Controller {
     @Override
     public void run(Context supervision) {
         shared.releases().recordRemoval(id.target());
+        boolean isRestored = shared.unrestored().reason(id.target()).isEmpty();
         long term = shared.mastership().next();
         SentRevisions held = takeOver();
         if (held == null) {
@@ -213,7 +216,11 @@ final class BackendController implements Controller {
             drift.applied();
         };
         try {
-            new Reconciler(context, backend, backlog, term, onApplied, drift::look).run();
+            if (isRestored) {
+                new Reconciler(context, backend, backlog, term, onApplied, drift::look).run();
+            } else {
+                new UnrestoredBackend(context, backend, backlog).run();
+            }
         } finally {
             driftCheck.cancel();
             drift.end();
