@@ -1,11 +1,10 @@
 package dev.trimtab.adapter.git;
 
-import java.util.Collection;
-import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -16,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

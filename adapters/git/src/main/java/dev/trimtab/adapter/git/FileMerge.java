@@ -22,7 +22,7 @@ public interface FileMerge {
 
     /** The refusal of a change that would replace all of a file that others wrote. */
     static BackendRefusedException ofOthers(String path) {
-        return new BackendRefusedException(
-                path + " is a file of others, and Trimtab would replace all of it; move or delete it in the repository");
+        return new BackendRefusedException(path
+                + " is a file of others, and Trimtab would replace all of it; move or delete it in the repository");
     }
 }

@@ -1,27 +1,23 @@
 package dev.trimtab.adapter.git;
 
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.function.Predicate;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.adapter.kit.objects.ClientContext;
-import dev.trimtab.adapter.kit.Provenance;
-import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
+import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -34,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.eclipse.jgit.lib.Constants;
 import org.jspecify.annotations.Nullable;
 
@@ -256,8 +254,7 @@ public final class GitClient implements SystemClient {
         write(key.endpoint(), Optional.empty(), new Edit(List.of(), List.of(key)));
     }
 
-    private void write(URI at, Optional<TransactionInfo> transaction, Edit edit)
-            throws BackendException {
+    private void write(URI at, Optional<TransactionInfo> transaction, Edit edit) throws BackendException {
         if (!at.equals(endpoint)) {
             if (!edit.puts.isEmpty()) {
                 throw new BackendRefusedException(at + " is not the adapter's repository and branch");
@@ -294,7 +291,8 @@ public final class GitClient implements SystemClient {
         for (ObjectKey key : edit.deletes) {
             byte[] before = files.read(key.name()).orElse(null);
             if (before != null) {
-                byte[] after = isAdoptedElsewhere(key, edit) ? released(key, before, Optional.empty()) : without(key, before);
+                byte[] after =
+                        isAdoptedElsewhere(key, edit) ? released(key, before, Optional.empty()) : without(key, before);
                 changes.put(key, change(key, before, after));
             }
         }
@@ -329,7 +327,8 @@ public final class GitClient implements SystemClient {
         return isAdopted
                 && (!key.name().startsWith(prefix)
                         || edit.puts.stream()
-                                .anyMatch(put -> key.name().endsWith("/" + put.key().name().substring(prefix.length()))));
+                                .anyMatch(put -> key.name()
+                                        .endsWith("/" + put.key().name().substring(prefix.length()))));
     }
 
     /** A released file stays: without our part, or as it was found. */

@@ -1,10 +1,6 @@
 package dev.trimtab.adapter.git;
 
-import org.eclipse.jgit.api.errors.GitAPIException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.AdapterContext;
-import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
@@ -13,15 +9,11 @@ import dev.trimtab.model.Path;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.eclipse.jgit.api.errors.GitAPIException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +25,9 @@ class GitOwnershipTest {
             java.nio.file.Path own = folder.resolve("run" + seed);
             try (var origin = new Origin(own)) {
                 origin.push("README", "theirs");
-                var context = new FakeContext(Shop.MODEL, own).option("repository", origin.path()).option("poll-seconds", "1");
+                var context = new FakeContext(Shop.MODEL, own)
+                        .option("repository", origin.path())
+                        .option("poll-seconds", "1");
                 OwnershipContract.check(new Shelves(origin), context, seed, 2);
             }
         }
@@ -72,7 +66,8 @@ class GitOwnershipTest {
         @Override
         public Map<String, Held> objects(int entry) {
             Map<String, Held> objects = new TreeMap<>();
-            files(entry).forEach((path, text) -> objects.put(path, new Held(Path.ROOT, path.endsWith(".md") ? text : "")));
+            files(entry)
+                    .forEach((path, text) -> objects.put(path, new Held(Path.ROOT, path.endsWith(".md") ? text : "")));
             return objects;
         }
 

@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -97,7 +97,9 @@ final class Dependents {
                                 kind,
                                 some,
                                 "'" + dependent.path("display").asText() + "' (" + place + "), which "
-                                        + (api.isTagged(dependent) ? "is not part of this change" : "lacks the tag " + api.tag()));
+                                        + (api.isTagged(dependent)
+                                                ? "is not part of this change"
+                                                : "lacks the tag " + api.tag()));
                     }
                 }
             }

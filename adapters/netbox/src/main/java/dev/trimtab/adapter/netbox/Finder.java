@@ -103,8 +103,9 @@ final class Finder {
                     found.put(key, object);
                 }
             }
-            List<ObjectKey> rest =
-                    keys.stream().filter(key -> !found.containsKey(key) && !key.isDisplaced()).toList();
+            List<ObjectKey> rest = keys.stream()
+                    .filter(key -> !found.containsKey(key) && !key.isDisplaced())
+                    .toList();
             Kind.Parent parent = kind.parent();
             if (parent == null) {
                 findByName(kind, rest);

@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.stream.Stream;
-import dev.trimtab.adapter.kit.objects.ClientContext;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of NetBox's objects that the adapter writes, in the order of creation. */

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import dev.trimtab.adapter.kit.Fence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -10,6 +9,7 @@ import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.http.HttpPatience;

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -14,6 +13,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.adapter.netbox.NetBoxApi.Write;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -157,7 +157,9 @@ final class NetBoxBatch implements Batch {
         for (WantedObject block : puts) {
             JsonNode there = present.get(block.key());
             String cidr = Kind.BLOCK.localName(block.body());
-            if (Kind.of(block.key()) != Kind.BLOCK || there == null || Kind.BLOCK.localName(there).equals(cidr)) {
+            if (Kind.of(block.key()) != Kind.BLOCK
+                    || there == null
+                    || Kind.BLOCK.localName(there).equals(cidr)) {
                 continue;
             }
             Optional<JsonNode> theirs = api.list(Kind.BLOCK.path(), "prefix", List.of(cidr)).stream()
@@ -192,7 +194,8 @@ final class NetBoxBatch implements Batch {
     private Set<String> written() {
         Set<String> places = new HashSet<>();
         puts.forEach(object -> Optional.ofNullable(present.get(object.key()))
-                .ifPresent(there -> places.add(NetBoxApi.place(Kind.of(object.key()).path(), there))));
+                .ifPresent(there ->
+                        places.add(NetBoxApi.place(Kind.of(object.key()).path(), there))));
         return places;
     }
 

@@ -1,19 +1,19 @@
 package dev.trimtab.adapter.netbox;
 
-import dev.trimtab.model.TargetId;
-import dev.trimtab.adapter.kit.objects.ObjectChange;
-import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Collection;
 import java.util.HashMap;

@@ -27,7 +27,8 @@ final class TaggedObjects {
                 if (api.isTagged(object)
                         && !isPort
                         && kind.keysInLedger(context, api.url(), object).isEmpty()) {
-                    names.add(kind + " '" + object.path("display").asText() + "' (" + NetBoxApi.place(kind.path(), object) + ")");
+                    names.add(kind + " '" + object.path("display").asText() + "' ("
+                            + NetBoxApi.place(kind.path(), object) + ")");
                 }
             }
         }

@@ -127,7 +127,8 @@ final class Vacancies {
                         && sets(cable, end)
                         && there.path(end)
                                 .valueStream()
-                                .map(termination -> taken.get(termination.path("object_id").asLong()))
+                                .map(termination ->
+                                        taken.get(termination.path("object_id").asLong()))
                                 .anyMatch(taker -> taker != null && !taker.equals(cable.key()))) {
                     vacated.putArray(end);
                 }
@@ -143,7 +144,8 @@ final class Vacancies {
     /** Whether the write of an object has this field. */
     private boolean sets(WantedObject object, String field) {
         JsonNode before = accepted.get(object.key());
-        return before == null || !Objects.equals(before.get(field), object.body().get(field));
+        return before == null
+                || !Objects.equals(before.get(field), object.body().get(field));
     }
 
     private void vacate(WantedObject object, ObjectNode fields) {

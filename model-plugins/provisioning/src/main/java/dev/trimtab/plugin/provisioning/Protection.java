@@ -54,7 +54,14 @@ final class Protection {
             watched.put(Path.parse(flag + "/protected"), Set.of());
         }
         Stream.concat(
-                        Stream.of("name", "block", "rack/name", "vlan/name", "prefix/name", "reservation/name", "cable/name"),
+                        Stream.of(
+                                "name",
+                                "block",
+                                "rack/name",
+                                "vlan/name",
+                                "prefix/name",
+                                "reservation/name",
+                                "cable/name"),
                         Stream.of("device/", "virtual-machine/")
                                 .flatMap(host -> Stream.of(
                                                 "name",
@@ -92,7 +99,8 @@ final class Protection {
         return lost.entrySet().stream()
                 .filter(one -> above(one.getKey().parent()).noneMatch(lost::containsKey))
                 .map(one -> violation(one.getKey(), one.getValue()))
-                .sorted((one, other) -> one.path().toString().compareTo(other.path().toString()))
+                .sorted((one, other) ->
+                        one.path().toString().compareTo(other.path().toString()))
                 .limit(VIOLATIONS_MAX)
                 .toList();
     }
@@ -128,8 +136,10 @@ final class Protection {
             String now = after.get(leaf);
             if (last(leaf).name().equals("type") && now != null) {
                 portsBefore.getOrDefault(text(type), Set.of()).stream()
-                        .filter(port -> !portsAfter.getOrDefault(text(now), Set.of()).contains(port))
-                        .forEach(port -> lost.add(leaf.parent().child(new PathElement("interface", Map.of("name", port)))));
+                        .filter(port ->
+                                !portsAfter.getOrDefault(text(now), Set.of()).contains(port))
+                        .forEach(port ->
+                                lost.add(leaf.parent().child(new PathElement("interface", Map.of("name", port)))));
             }
         });
         return lost;

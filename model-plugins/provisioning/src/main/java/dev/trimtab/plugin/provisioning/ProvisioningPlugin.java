@@ -1,16 +1,16 @@
 package dev.trimtab.plugin.provisioning;
 
-import dev.trimtab.model.ProposedChange;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Violation;
-import dev.trimtab.model.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.ProposedChange;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
 import dev.trimtab.model.YangResources;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Model {@code provisioning} 1.0.0. All its constraints but {@link Protection} are in the YANG. The engine brings the modules that it imports. */
 public final class ProvisioningPlugin implements ModelPlugin {

@@ -124,14 +124,16 @@ class ProvenanceTest {
 
     private void failAnUndo() {
         systems.silence(SERVER);
-        assertThatExceptionOfType(BackendUnavailableException.class).isThrownBy(() -> backend.apply(LAB, hosts(), UNDO));
+        assertThatExceptionOfType(BackendUnavailableException.class)
+                .isThrownBy(() -> backend.apply(LAB, hosts(), UNDO));
         systems.behave(SERVER);
     }
 
     @Test
     void theEntriesOfAnOlderLedgerCountAsAdopted() throws Exception {
         for (Map.Entry<String, String> entry : context.storage().read("").entrySet()) {
-            ObjectNode older = JSON.readValue(entry.getValue(), ObjectNode.class).remove(List.of("provenance", "original"));
+            ObjectNode older =
+                    JSON.readValue(entry.getValue(), ObjectNode.class).remove(List.of("provenance", "original"));
             context.storage().write(Map.of(entry.getKey(), older.toString()));
         }
         restart();

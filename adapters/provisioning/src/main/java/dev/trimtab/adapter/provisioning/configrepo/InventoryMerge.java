@@ -39,7 +39,9 @@ final class InventoryMerge {
         }
 
         boolean isContent() {
-            return !text.isBlank() && !text.strip().startsWith("#") && !text.strip().startsWith(";");
+            return !text.isBlank()
+                    && !text.strip().startsWith("#")
+                    && !text.strip().startsWith(";");
         }
 
         boolean isOurs() {

@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;

@@ -1,7 +1,8 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
-import static dev.trimtab.adapter.provisioning.configrepo.SharedFiles.THEIRS;
 import static dev.trimtab.adapter.provisioning.configrepo.SharedFiles.OURS;
+import static dev.trimtab.adapter.provisioning.configrepo.SharedFiles.THEIRS;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

@@ -30,7 +30,7 @@ final class ProjectEffects {
                     added.add(after.key());
                     yield after;
                 }
-                case ObjectChange.Updated(_, WantedObject after) -> after;
+                case ObjectChange.Updated one -> one.after();
                 case ObjectChange.Released(WantedObject before) -> before;
                 case ObjectChange.Deleted one -> {
                     deleted.add(one);
@@ -52,7 +52,10 @@ final class ProjectEffects {
         for (ObjectChange.Deleted one : deleted) { // namespaces come first
             ObjectKey key = one.before().key();
             if (kept.contains(place(key, key.name()))
-                    || one.ownership().original().filter(ProjectEffects::isOfOthers).isPresent()) {
+                    || one.ownership()
+                            .original()
+                            .filter(ProjectEffects::isOfOthers)
+                            .isPresent()) {
                 continue;
             }
             if (key.kind().equals(ProjectObjects.NAMESPACE)) {

@@ -1,14 +1,14 @@
 package dev.trimtab.adapter.provisioning.projects;
 
-import dev.trimtab.adapter.kit.EffectAnalyzer;
-import dev.trimtab.adapter.kit.ChangeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.ObjectsBackend;

@@ -1,31 +1,31 @@
 package dev.trimtab.adapter.provisioning.projects;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
-import java.util.Objects;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.adapter.kit.objects.ClientContext;
-import dev.trimtab.adapter.kit.objects.ObjectChange;
-import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.model.TargetId;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Writes projects to API servers. It deletes only objects that are in the ledger and carry its annotation. */
 final class ProjectsClient implements SystemClient {
@@ -146,7 +146,10 @@ final class ProjectsClient implements SystemClient {
                         .filter(held -> has(held, CREATED_BY, cluster) || has(held, SHARED_WITH, cluster))
                         .isPresent()) {
             context().fence().check();
-            cluster.client().apply(ProjectObjects.kubeKind(key.kind()), asFound(original.get().body()));
+            cluster.client()
+                    .apply(
+                            ProjectObjects.kubeKind(key.kind()),
+                            asFound(original.get().body()));
         }
         cluster.noteHeld(key, null);
     }

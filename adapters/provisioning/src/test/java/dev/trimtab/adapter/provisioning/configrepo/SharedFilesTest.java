@@ -173,7 +173,8 @@ final class SharedFilesTest {
     void whatOthersAddToOurLinesAndGroupsOfAnInventoryStays() throws Exception {
         String ours = mergeHosts("");
         assertThat(files.remove("hosts.ini", ours)).isEmpty();
-        assertThat(mergeHosts("# " + Output.NOTICE + "[all]\nold ansible_host=10.0.0.9\n")).isEqualTo(ours);
+        assertThat(mergeHosts("# " + Output.NOTICE + "[all]\nold ansible_host=10.0.0.9\n"))
+                .isEqualTo(ours);
 
         String merged = mergeHosts(ours.replace("10.0.0.2", "10.0.0.2 ansible_port=2222") + "w1\n");
 
