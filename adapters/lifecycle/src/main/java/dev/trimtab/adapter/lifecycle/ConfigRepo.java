@@ -273,7 +273,8 @@ final class ConfigRepo {
                 client = new GitClient(
                         settings,
                         shared.access(),
-                        shared.cacheFolder().resolve("git").resolve(Owner.digest(now.name() + "/" + now.folder())));
+                        shared.cacheFolder().resolve("git").resolve(Owner.digest(now.name() + "/" + now.folder())),
+                        shared.fence());
             } catch (IllegalArgumentException e) {
                 throw new BackendRefusedException(
                         "the Config Repo '" + now.name() + "' cannot be used: " + e.getMessage());
