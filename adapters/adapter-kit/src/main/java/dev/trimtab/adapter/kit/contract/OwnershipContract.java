@@ -133,7 +133,7 @@ public final class OwnershipContract {
                 undo();
             }
             case CHANGE -> commit(varied());
-            case DELETE -> commit(without(pick(configured::containsKey)));
+            case DELETE -> commit(withoutOne());
             case UNDO -> undo();
             case BACK_UP -> backup = new Backup(harness.backup(), configured, new HashSet<>());
             case RESTORE -> restore();
@@ -148,7 +148,7 @@ public final class OwnershipContract {
             }
             case DEPOSE -> depose();
             case REMOVE_TARGET -> {
-                SortedMap<Integer, Integer> rest = without(pick(configured::containsKey));
+                SortedMap<Integer, Integer> rest = withoutOne();
                 removeTarget();
                 commit(rest);
             }
@@ -179,9 +179,9 @@ public final class OwnershipContract {
         return next;
     }
 
-    private SortedMap<Integer, Integer> without(Optional<Integer> entry) {
+    private SortedMap<Integer, Integer> withoutOne() {
         SortedMap<Integer, Integer> next = new TreeMap<>(configured);
-        entry.ifPresent(next::remove);
+        pick(entry -> configured.containsKey(entry)).ifPresent(entry -> next.remove(entry));
         return next;
     }
 
