@@ -34,7 +34,7 @@ final class Authorship {
                 }
                 compareWithParent(commits, commit, files);
                 while (files.next()) {
-                    boolean isOurs = Commits.isByTrimtab(commit);
+                    boolean isOurs = Commits.isOwn(commit);
                     boolean isAdded = FileMode.MISSING.equals(files.getRawMode(1));
                     if ((isOurs || isAdded) && open.remove(files.getPathString()) && isOurs) {
                         others.remove(files.getPathString());

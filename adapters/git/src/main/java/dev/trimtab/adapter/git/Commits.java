@@ -14,14 +14,13 @@ final class Commits {
     /** Reserved by RFC 2606, so that no forge takes the address for that of one of its users. */
     private static final String DOMAIN = "@trimtab.invalid";
 
-    private static final String ADDRESS = "trimtab" + DOMAIN;
+    private static final String OWN_ADDRESS = "trimtab" + DOMAIN;
 
     private Commits() {}
 
-    /** Whether Trimtab made a commit. One that somebody has rebased or amended keeps only its author. */
-    static boolean isByTrimtab(RevCommit commit) {
-        return commit.getCommitterIdent().getEmailAddress().equals(ADDRESS)
-                || commit.getAuthorIdent().getEmailAddress().endsWith(DOMAIN);
+    /** Whether a server has made the commit, through its adapter or by writing back. */
+    static boolean isOwn(RevCommit commit) {
+        return commit.getCommitterIdent().getEmailAddress().equals(OWN_ADDRESS);
     }
 
     /** @param transaction empty for a repair */
@@ -33,7 +32,7 @@ final class Commits {
 
     /** @param author null for Trimtab itself */
     static CommitBuilder of(@Nullable String author, Instant time, String message) {
-        var trimtab = new PersonIdent("Trimtab", ADDRESS, Instant.now(), ZoneOffset.UTC);
+        var trimtab = new PersonIdent("Trimtab", OWN_ADDRESS, Instant.now(), ZoneOffset.UTC);
         var commit = new CommitBuilder();
         commit.setCommitter(trimtab);
         commit.setAuthor(author == null ? trimtab : author(author, time));

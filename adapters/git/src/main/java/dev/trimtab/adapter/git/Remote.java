@@ -130,7 +130,7 @@ public final class Remote implements AutoCloseable {
                 walk.setTreeFilter(AndTreeFilter.create(PathFilter.create(path(file)), TreeFilter.ANY_DIFF));
                 walk.markStart(walk.parseCommit(id(commit)));
                 for (RevCommit change : walk) {
-                    if (Commits.isByTrimtab(change)) {
+                    if (Commits.isOwn(change)) {
                         return true;
                     }
                 }
