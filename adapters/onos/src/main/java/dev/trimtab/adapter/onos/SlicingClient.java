@@ -1,18 +1,18 @@
 package dev.trimtab.adapter.onos;
 
-import dev.trimtab.model.Path;
-import java.util.ArrayList;
-import dev.trimtab.adapter.kit.objects.ObjectChange;
-import dev.trimtab.adapter.kit.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,17 @@
 package dev.trimtab.adapter.onos;
 
-import java.util.Optional;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Says what a change does to a fabric, and which slices it interrupts. */
 final class SlicingPreview {
-    private static final Comparator<String> BY_NUMBER = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+    private static final Comparator<String> BY_NUMBER =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     private SlicingPreview() {}
 
@@ -60,8 +59,9 @@ final class SlicingPreview {
                 .collect(Collectors.joining(", "));
         return held.hasSlicesOf(wanted) || staying.isEmpty()
                 ? Optional.empty()
-                : Optional.of("interrupts the slices " + staying
-                        + ": ONOS has to remove all slices and create them again. Meanwhile their traffic is best effort");
+                : Optional.of(
+                        "interrupts the slices " + staying
+                                + ": ONOS has to remove all slices and create them again. Meanwhile their traffic is best effort");
     }
 
     private static Set<Map.Entry<String, String>> classifiers(Slicing slicing, String id) {
