@@ -14,9 +14,11 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,16 +68,28 @@ final class NetworkClient implements SystemClient {
     }
 
     private void write(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
-        for (ObjectKey key : deletes) {
-            onos.delete(endpoint, NetworkKey.of(key).path(key.name()), null);
+        JsonNode held = onos.get(endpoint, Onos.CONFIGURATION);
+        ObjectNode wanted =
+                held instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
+        deletes.forEach(key -> NetworkKey.of(key).remove(wanted, key.name()));
+        puts.forEach(object -> NetworkKey.of(object.key())
+                .put(wanted, object.key().name(), object.body().get(NetworkKey.VALUE)));
+        ObjectNode post = JsonNodeFactory.instance.objectNode();
+        Set<String> gone = new LinkedHashSet<>();
+        for (ObjectKey key : Stream.concat(deletes.stream(), puts.stream().map(WantedObject::key))
+                .toList()) {
+            NetworkKey place = NetworkKey.of(key);
+            if (place.whole(wanted, key.name()).isMissingNode()) {
+                gone.add(place.path(key.name()));
+            } else {
+                place.copy(wanted, post, key.name());
+            }
         }
-        ObjectNode configuration = JsonNodeFactory.instance.objectNode();
-        for (WantedObject object : puts) {
-            NetworkKey.of(object.key())
-                    .put(configuration, object.key().name(), object.body().get(NetworkKey.VALUE));
+        for (String path : gone) {
+            onos.delete(endpoint, path, null);
         }
-        if (!puts.isEmpty()) {
-            onos.post(endpoint, Onos.CONFIGURATION, configuration);
+        if (!post.isEmpty()) {
+            onos.post(endpoint, Onos.CONFIGURATION, post);
         }
         if (!onos.eventually(() -> differing(endpoint, puts, deletes).isEmpty())) {
             List<ObjectKey> differing = differing(endpoint, puts, deletes);
@@ -92,8 +106,10 @@ final class NetworkClient implements SystemClient {
         JsonNode held = onos.get(endpoint, Onos.CONFIGURATION);
         return Stream.concat(
                         puts.stream()
-                                .filter(object ->
-                                        !Onos.same(object.body().get(NetworkKey.VALUE), value(held, object.key())))
+                                .filter(object -> !Onos.same(
+                                        NetworkKey.of(object.key())
+                                                .described(object.body().path(NetworkKey.VALUE)),
+                                        value(held, object.key())))
                                 .map(WantedObject::key),
                         deletes.stream().filter(key -> !value(held, key).isMissingNode()))
                 .toList();
@@ -111,9 +127,14 @@ final class NetworkClient implements SystemClient {
                 .collect(Collectors.toMap(key -> key, key -> NetworkKey.body(value(held, key))));
     }
 
+    /** ONOS needs the member {@code adjacencySids}, of which the model says nothing. */
     @Override
     public boolean isHeld(JsonNode sent, JsonNode held) {
-        return Onos.same(sent, held);
+        JsonNode described = sent.deepCopy();
+        if (described.path(NetworkKey.VALUE) instanceof ObjectNode members) {
+            members.remove("adjacencySids");
+        }
+        return Onos.same(described, held);
     }
 
     @Override

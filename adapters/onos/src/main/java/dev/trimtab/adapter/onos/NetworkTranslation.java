@@ -39,13 +39,10 @@ final class NetworkTranslation implements Translation {
                         onos, id + "/" + port.text("number"), port.path(), interfaces(fabric, device, port)));
             }
         }
-        ArrayNode routes = JSON.arrayNode();
         for (ConfigNode route : fabric.list(ROUTE, "prefix")) {
-            routes.addObject().put("prefix", route.text("prefix")).put("nextHop", route.text("next-hop"));
-        }
-        if (!routes.isEmpty()) {
-            wanted.add(NetworkKey.ROUTES.object(
-                    onos, "org.onosproject.route-service", fabric.path().child("route"), routes));
+            String prefix = route.text("prefix");
+            ObjectNode entry = JSON.objectNode().put("prefix", prefix).put("nextHop", route.text("next-hop"));
+            wanted.add(NetworkKey.ROUTES.object(onos, prefix, route.path(), entry));
         }
     }
 
