@@ -64,6 +64,11 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "only shows what would be imported")
     private boolean dryRun;
 
+    @Option(
+            names = "--request-approval",
+            description = "if the import needs a second person, asks for that approval; see 'approvals'")
+    private boolean requestsApproval;
+
     @Mixin
     private final ServerOptions server;
 
@@ -88,7 +93,9 @@ public final class ImportCommand implements Callable<Integer> {
                 output.print(found, () -> lines(found));
                 return ExitCode.OK;
             }
-            JsonNode answer = api.send(new ApiRequest("POST", url)).body();
+            var request = new ApiRequest("POST", url);
+            JsonNode answer = api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
+                    .body();
             output.print(answer, () -> {
                 List<String> lines = new ArrayList<>(ChangeText.committed(answer));
                 lines.addAll(left(found));

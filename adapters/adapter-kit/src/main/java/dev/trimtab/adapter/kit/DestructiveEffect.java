@@ -16,6 +16,8 @@ public record DestructiveEffect(String system, Kind kind, Path path, String text
         UNINSTALL,
         /** An object is deleted, with all that the model does not describe. */
         DELETE,
+        /** Something else takes an object's place, and what the object had is lost. */
+        REPLACE,
         /** A service that the change is not about stops for a while. */
         INTERRUPT
     }

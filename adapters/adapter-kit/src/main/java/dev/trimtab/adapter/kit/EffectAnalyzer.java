@@ -18,8 +18,8 @@ public interface EffectAnalyzer {
     List<DestructiveEffect> effects(TargetId target, Configuration before, Configuration after, boolean isUndo);
 
     /**
-     * Whether the backend applies an {@linkplain ChangeInfo#isUnconfirmed unconfirmed} change without its destructive effects. Otherwise
-     * the server keeps a change that has any from the backend until it is confirmed.
+     * Whether the backend applies an {@linkplain ChangeInfo#isUnconfirmed unconfirmed} change without its uninstalls and deletions. Otherwise
+     * the server keeps a change that has any from the backend until it is confirmed. It always does so for the other kinds of effects.
      */
     default boolean defersEffects() {
         return false;

@@ -1,30 +1,26 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.trimtab.adapter.kit.Provenance;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The releases on one cluster that are the adapter's, as they are stored. Times are seconds since the epoch.
  *
  * @param generation of the store when it was written
  * @param heldUntil the end of the cluster's holds, which outlasts the cluster's entry
- * @param imports the releases that an import allows to take over, each with the digest of its spec before that import
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-record ClusterLedger(long generation, long heldUntil, List<Entry> releases, Map<String, String> imports) {
+record ClusterLedger(long generation, long heldUntil, List<Entry> releases) {
     /** What is to become of a release. */
     enum Fate {
         /** The configuration has it. */
         WANTED,
         /** Somebody has removed it from the configuration. */
         UNINSTALL,
-        /** Its import was undone: it loses the labels, and stays. */
+        /** It is no longer to be adopted: it loses the labels, and stays. */
         RELEASE
     }
 
@@ -34,11 +30,9 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases, Map<
      * @param place see {@link Destination#place}
      * @param keeps whether it stays when it leaves the configuration
      * @param heldUntil the end of its deployment's holds
-     * @param beforeImport the digest of its spec before it was imported; null if it was not, and empty once
-     *     no undo can lead back to before the import
+     * @param isImported whether it was adopted because the configuration's list {@code adopt} has it
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     record Entry(
             String place,
             String id,
@@ -47,28 +41,13 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases, Map<
             Fate fate,
             boolean keeps,
             long heldUntil,
-            @Nullable String beforeImport) {
+            boolean isImported) {
         boolean is(String otherPlace, String otherId) {
             return id.equals(otherId) && place.equals(otherPlace);
         }
 
         Entry with(Fate other) {
-            return new Entry(place, id, deployment, provenance, other, keeps, heldUntil, beforeImport);
-        }
-
-        /** Whether the release is wanted as it was before its import. */
-        boolean isAsBeforeImport(ClusterPlan.Deployment wanted) {
-            return beforeImport != null
-                    && wanted.releases().stream()
-                            .anyMatch(release ->
-                                    release.is(id) && release.digest().equals(beforeImport));
-        }
-
-        /** The entry of a release that a deployment has. */
-        Entry wantedBy(ClusterPlan.Deployment wanted) {
-            String before = isAsBeforeImport(wanted) ? "" : beforeImport;
-            return new Entry(place, id, deployment, provenance, Fate.WANTED, keeps, heldUntil, before)
-                    .under(wanted.policy());
+            return new Entry(place, id, deployment, provenance, other, keeps, heldUntil, isImported);
         }
 
         Entry under(RemovalPolicy policy) {
@@ -80,12 +59,12 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases, Map<
                     fate,
                     policy.keeps(),
                     policy.heldUntil().getEpochSecond(),
-                    beforeImport);
+                    isImported);
         }
     }
 
     static ClusterLedger empty(long generation) {
-        return new ClusterLedger(generation, 0, List.of(), Map.of());
+        return new ClusterLedger(generation, 0, List.of());
     }
 
     Optional<Entry> find(String place, String id) {
@@ -98,11 +77,7 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases, Map<
     }
 
     ClusterLedger with(List<Entry> others) {
-        return new ClusterLedger(generation, heldUntil, List.copyOf(others), imports);
-    }
-
-    ClusterLedger importing(Map<String, String> others) {
-        return new ClusterLedger(generation, heldUntil, releases, Map.copyOf(others));
+        return new ClusterLedger(generation, heldUntil, List.copyOf(others));
     }
 
     boolean hasRemovals() {

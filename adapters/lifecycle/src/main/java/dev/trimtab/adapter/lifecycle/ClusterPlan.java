@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.Remark;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What one cluster should run.
@@ -17,10 +18,32 @@ record ClusterPlan(
         List<Deployment> deployments,
         List<String> groups,
         List<Remark> remarks,
-        Instant heldUntil) {
-    /** @param version the bundle's */
+        Instant heldUntil,
+        boolean isProtected) {
+    /**
+     * One deployment on the cluster.
+     *
+     * @param version the bundle's
+     * @param adopted the names of the releases that may be taken over from others
+     */
     record Deployment(
-            String name, String version, List<ReleaseSpec> releases, RemovalPolicy policy, boolean allowsDowngrade) {}
+            String name,
+            String version,
+            List<ReleaseSpec> releases,
+            RemovalPolicy policy,
+            boolean allowsDowngrade,
+            Set<String> adopted) {
+        boolean adopts(String id) {
+            return adopted.contains(ReleaseSpec.name(id));
+        }
+    }
+
+    Optional<ReleaseSpec> release(String id) {
+        return deployments.stream()
+                .flatMap(deployment -> deployment.releases().stream())
+                .filter(release -> release.is(id))
+                .findAny();
+    }
 
     /** The deployment that has the release with this id. */
     Optional<Deployment> deploymentOf(String id) {

@@ -116,15 +116,10 @@ final class HelmDeployer implements Deployer {
         String id = release.id();
         List<String> key = List.of(owner.cluster(), id);
         if (!found.isEmpty() && !(isLabelled && ledger.owns(id))) {
-            HelmRevision running = found.inEffect();
-            boolean isImported = ledger.isImported(id)
-                    && running.version().equals(release.version())
-                    && release.values().contradicts(running.values()).isEmpty();
-            boolean mayDropValues = isLabelled
-                    && HelmSecrets.label(found.all().getLast(), Adoption.REPLACE_VALUES)
-                            .equals("true");
-            Optional<String> refusal = new Adoption(owner, running, release, ledger.allowsDowngrade(id))
-                    .refusal(isLabelled || isImported, mayDropValues);
+            ClusterPlan.Deployment deployment = ledger.wanted(id)
+                    .filter(newest -> newest.releases().contains(release))
+                    .orElseThrow(() -> new BackendUnavailableException("the configuration has changed"));
+            Optional<String> refusal = new Adoption(owner, found, release, deployment).refusal();
             if (!isLabelled) {
                 ledger.disown(id);
             }

@@ -18,7 +18,7 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, boolean isUndo)
                 .flatMap(entry -> next(entry).stream())
                 .toList();
         long heldUntil = plan == null ? before.heldUntil() : plan.heldUntil().getEpochSecond();
-        return new ClusterLedger(before.generation(), heldUntil, releases, before.imports());
+        return new ClusterLedger(before.generation(), heldUntil, releases);
     }
 
     /** Empty for a release that stays on the cluster, and is no longer the adapter's. */
@@ -30,14 +30,12 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, boolean isUndo)
                 .filter(present -> present.destination().place().equals(entry.place()))
                 .flatMap(present -> present.deploymentOf(entry.id()));
         if (wanted.isPresent()) {
-            return Optional.of(
-                    isUndo && entry.isAsBeforeImport(wanted.get())
-                            ? entry.with(Fate.RELEASE)
-                            : entry.wantedBy(wanted.get()));
+            boolean isGivenBack = entry.isImported() && !wanted.get().adopts(entry.id());
+            return Optional.of(entry.under(wanted.get().policy()).with(isGivenBack ? Fate.RELEASE : Fate.WANTED));
         }
         Entry leaving = planner.policy(entry.deployment()).map(entry::under).orElse(entry);
         boolean isUndone = entry.fate() == Fate.WANTED && !entry.provenance().isDeletedOnRemoval(isUndo);
-        if (isUndone && entry.beforeImport() != null) {
+        if (isUndone && entry.isImported()) {
             return Optional.of(leaving.with(Fate.RELEASE));
         }
         return isUndone || entry.keeps() || leaving.keeps()
@@ -59,7 +57,7 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, boolean isUndo)
                                         Fate.WANTED,
                                         false,
                                         0,
-                                        null)))
+                                        false)))
                         .toList();
         return ClusterLedger.empty(generation).with(releases);
     }

@@ -78,10 +78,9 @@ final class LifecycleBackend implements Backend {
                 return target(target).discover(present);
             }
 
+            // The imported configuration itself says what is adopted.
             @Override
-            public void prepareImport(TargetId target, Configuration imported) throws BackendException {
-                target(target).prepareImport(imported.json());
-            }
+            public void prepareImport(TargetId target, Configuration imported) {}
         });
     }
 

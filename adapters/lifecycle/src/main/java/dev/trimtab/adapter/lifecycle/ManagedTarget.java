@@ -46,7 +46,7 @@ final class ManagedTarget implements ClusterWorker.Host {
     private final Map<String, Planned> planned = new HashMap<>();
     private final Map<String, List<Destination>> places = new HashMap<>();
     private @Nullable Planner planner;
-    private JsonNode accepted = MissingNode.getInstance();
+    private volatile JsonNode accepted = MissingNode.getInstance();
     private List<Remark> groupRemarks = List.of();
 
     /** A cluster's entry, and the plan that was made from it. */
@@ -106,40 +106,12 @@ final class ManagedTarget implements ClusterWorker.Host {
         } catch (BackendUnavailableException e) {
             log.atWarn().addKeyValue("reason", e.reason()).log("effects are named without the ledger");
         }
-        return new Uninstalls(shared, before, after, isUndo).effects();
+        return new ReleaseEffects(shared, before, after, isUndo).all();
     }
 
     Inspector.Discovery discover(JsonNode present) throws BackendUnavailableException {
         shared.ledger().load();
         return new ReleaseImport(shared, present).discover();
-    }
-
-    /** Allows to take over the Helm releases that this configuration names, as far as they run as it says. */
-    synchronized void prepareImport(JsonNode imported) throws BackendUnavailableException {
-        shared.ledger().load();
-        var importer = new Planner(imported);
-        Map<String, Map<String, String>> imports = new HashMap<>();
-        importer.entries("cluster").forEach((name, entry) -> {
-            ClusterPlan plan = importer.plan(entry);
-            ReleaseLedger.At ledger = shared.ledger().at(name, plan.destination());
-            for (ReleaseSpec release : plan.releases()) {
-                if (plan.destination().method().equals("helm") && !ledger.owns(release.id())) {
-                    imports.computeIfAbsent(name, _ -> new HashMap<>())
-                            .put(release.id(), presentDigest(name, release.id()));
-                }
-            }
-        });
-        shared.ledger().allowImports(imports);
-        imports.keySet().forEach(this::wake); // an import that changes nothing leads to no Set
-    }
-
-    private String presentDigest(String cluster, String id) {
-        return Stream.ofNullable(planned.get(cluster))
-                .flatMap(present -> present.plan().releases().stream())
-                .filter(release -> release.is(id))
-                .map(ReleaseSpec::digest)
-                .findAny()
-                .orElse("");
     }
 
     /**
@@ -160,21 +132,38 @@ final class ManagedTarget implements ClusterWorker.Host {
         return changed;
     }
 
-    synchronized List<Preview> preview(JsonNode configuration, boolean isUndo) {
+    /** What a change would do to one cluster. A plan is null where there is no such cluster. */
+    private record Change(
+            String cluster,
+            @Nullable ClusterPlan before,
+            @Nullable ClusterPlan after) {}
+
+    List<Preview> preview(JsonNode configuration, boolean isUndo) {
+        List<Change> changes = changes(configuration);
+        Set<List<String>> uninstalled = new ReleaseEffects(shared, accepted, configuration, isUndo).uninstalled();
+        Map<String, ClusterPlan> plans = new TreeMap<>();
+        changes.forEach(change -> plans.compute(change.cluster(), (_, _) -> change.after()));
+        Map<List<String>, String> running = new RunningReleases(shared).previews(plans);
+        return changes.stream()
+                .map(change -> new Preview(
+                        "cluster:" + change.cluster(),
+                        PlanDifference.of(
+                                change.before(),
+                                change.after(),
+                                id -> uninstalled.contains(List.of(change.cluster(), id)),
+                                id -> Optional.ofNullable(running.get(List.of(change.cluster(), id)))),
+                        false))
+                .filter(preview -> !preview.text().isEmpty())
+                .toList();
+    }
+
+    private synchronized List<Change> changes(JsonNode configuration) {
         Planner now = planner != null && planner.fits(configuration) ? planner : new Planner(configuration);
         Set<String> removed = new HashSet<>(planned.keySet());
         Map<String, Planned> changed = replan(configuration, now, removed);
-        Set<List<String>> uninstalled = new Uninstalls(shared, accepted, configuration, isUndo).ids();
         return Stream.concat(changed.keySet().stream(), removed.stream())
                 .sorted()
-                .map(name -> new Preview(
-                        "cluster:" + name,
-                        PlanDifference.of(
-                                plan(planned.get(name)),
-                                plan(changed.get(name)),
-                                id -> uninstalled.contains(List.of(name, id))),
-                        false))
-                .filter(preview -> !preview.text().isEmpty())
+                .map(name -> new Change(name, plan(planned.get(name)), plan(changed.get(name))))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -32,6 +33,12 @@ record Owner(TargetId target, String cluster) {
         JsonNode labels = object.at("/metadata/labels");
         return labels().entrySet().stream()
                 .allMatch(label -> labels.path(label.getKey()).asText().equals(label.getValue()));
+    }
+
+    /** The target whose labels an object has, if that is another one. */
+    Optional<String> otherTarget(JsonNode object) {
+        return Optional.ofNullable(object.at("/metadata/labels").path(TARGET).textValue())
+                .filter(other -> !other.equals(label(target)));
     }
 
     /** A target's name may end with a dot or a dash; the value of a label may not. */

@@ -3,7 +3,9 @@ package dev.trimtab.adapter.lifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,11 @@ final class PlanDifference {
     private PlanDifference() {}
 
     /** One line for each release that changes; empty if none does. A plan is null where there is no such cluster. */
-    static String of(@Nullable ClusterPlan before, @Nullable ClusterPlan after, Predicate<String> isUninstalled) {
+    static String of(
+            @Nullable ClusterPlan before,
+            @Nullable ClusterPlan after,
+            Predicate<String> isUninstalled,
+            Function<String, Optional<String>> ofRunning) {
         boolean stays = before != null && after != null && before.destination().isSamePlace(after.destination());
         Map<String, ReleaseSpec> old = byId(before);
         Map<String, ReleaseSpec> now = byId(after);
@@ -25,8 +31,13 @@ final class PlanDifference {
         });
         now.forEach((id, release) -> {
             ReleaseSpec was = stays ? old.get(id) : null;
-            if (was == null) {
+            Optional<String> running = ofRunning.apply(id);
+            if (running.isPresent()) {
+                lines.add(running.get());
+            } else if (was == null) {
                 lines.add("install " + name(release) + ": " + release.chart().name() + " " + release.version());
+            } else if (!was.chart().name().equals(release.chart().name())) {
+                lines.add("replace " + name(release) + " by " + release.chart().name() + " " + release.version());
             } else if (!was.version().equals(release.version())) {
                 lines.add("upgrade " + name(release) + " from " + was.version() + " to " + release.version());
             } else if (!was.chart().equals(release.chart())

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes the plans of clusters from everything in a configuration but its clusters. For one thread. */
@@ -84,7 +85,13 @@ final class Planner {
                         placement.version(),
                         specs(placement),
                         RemovalPolicy.of(placement.deployment()),
-                        placement.allowsDowngrade()))
+                        placement.allowsDowngrade(),
+                        placement
+                                .own()
+                                .path("adopt")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .collect(Collectors.toUnmodifiableSet())))
                 .map(deployment -> shared.computeIfAbsent(deployment, Function.identity()))
                 .toList();
         return new ClusterPlan(
@@ -92,7 +99,8 @@ final class Planner {
                 planned,
                 catalog.groupsOf(cluster),
                 remarks(cluster, destination, planned),
-                Holds.end(cluster));
+                Holds.end(cluster),
+                cluster.path("protected").asBoolean());
     }
 
     private static List<ReleaseSpec> specs(Placement placement) {

@@ -2,89 +2,150 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.DestructiveEffect.Kind;
+import dev.trimtab.plugin.lifecycle.Holds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Names the releases that a change uninstalls, as {@link LedgerUpdate} will decide it. For one change and one thread. */
-final class Uninstalls {
+/** Names the releases that a change uninstalls, as {@link LedgerUpdate} will decide it, or gives another chart. For one change and one thread. */
+final class ReleaseEffects {
     private final Shared shared;
     private final Planner before;
     private final Planner after;
+    private final Map<String, JsonNode> clustersBefore;
+    private final Map<String, JsonNode> clustersAfter;
     private final boolean isUndo;
+    private final List<Effect> found = new ArrayList<>();
 
-    Uninstalls(Shared shared, JsonNode before, JsonNode after, boolean isUndo) {
+    private record Effect(String cluster, String id, Kind kind, String text) {}
+
+    ReleaseEffects(Shared shared, JsonNode before, JsonNode after, boolean isUndo) {
         this.shared = shared;
         this.before = new Planner(before);
         this.after = new Planner(after);
+        this.clustersBefore = this.before.entries("cluster");
+        this.clustersAfter = this.after.entries("cluster");
         this.isUndo = isUndo;
+        findAll();
     }
 
-    /** One release that goes. */
-    private record Uninstall(String cluster, String id, boolean isInstalledAgain, Instant heldUntil) {
-        DestructiveEffect effect() {
-            String text = "uninstalls the release " + ReleaseSpec.title(id) + " with the volume claims of its chart"
-                    + (isInstalledAgain ? ", and installs it anew" : "")
-                    + (Instant.now().isBefore(heldUntil) ? ", after a hold that lasts until " + heldUntil : "");
-            return new DestructiveEffect(
-                    "cluster:" + cluster, DestructiveEffect.Kind.UNINSTALL, Planner.path("cluster", cluster), text);
-        }
+    List<DestructiveEffect> all() {
+        return found.stream()
+                .map(one -> new DestructiveEffect(
+                        "cluster:" + one.cluster(), one.kind(), Planner.path("cluster", one.cluster()), one.text()))
+                .toList();
     }
 
-    List<DestructiveEffect> effects() {
-        return all().stream().map(Uninstall::effect).toList();
+    /** The cluster and the id of each release that is uninstalled. */
+    Set<List<String>> uninstalled() {
+        return found.stream()
+                .filter(one -> one.kind() == Kind.UNINSTALL)
+                .map(one -> List.of(one.cluster(), one.id()))
+                .collect(Collectors.toSet());
     }
 
-    /** The cluster and the id of each. */
-    Set<List<String>> ids() {
-        return all().stream().map(one -> List.of(one.cluster(), one.id())).collect(Collectors.toSet());
-    }
-
-    private List<Uninstall> all() {
+    private void findAll() {
         boolean isSameCatalog = before.fits(after);
-        Map<String, JsonNode> later = after.entries("cluster");
-        List<Uninstall> found = new ArrayList<>();
-        before.entries("cluster").forEach((name, entry) -> {
-            JsonNode next = later.get(name);
+        clustersBefore.forEach((name, entry) -> {
+            JsonNode next = clustersAfter.get(name);
             if (!isSameCatalog || !entry.equals(next)) {
-                found.addAll(of(name, before.plan(entry), next == null ? null : after.plan(next)));
+                compare(name, before.plan(entry), next == null ? null : after.plan(next));
             }
         });
-        return found;
+        shared.ledger().removals().forEach(removal -> unblock(removal.getKey(), removal.getValue()));
     }
 
-    private List<Uninstall> of(String cluster, ClusterPlan was, @Nullable ClusterPlan now) {
-        boolean moves = now != null && !was.destination().isSamePlace(now.destination());
-        List<Uninstall> found = new ArrayList<>();
+    private void compare(String cluster, ClusterPlan was, @Nullable ClusterPlan now) {
+        boolean stays = now != null && was.destination().isSamePlace(now.destination());
         for (ClusterPlan.Deployment deployment : was.deployments()) {
             RemovalPolicy policy = after.policy(deployment.name()).orElse(deployment.policy());
-            if (deployment.policy().keeps() || policy.keeps()) {
-                continue;
-            }
             Instant heldUntil = Collections.max(List.of(policy.heldUntil(), (now == null ? was : now).heldUntil()));
             for (ReleaseSpec release : deployment.releases()) {
-                boolean isWanted = now != null && now.deploymentOf(release.id()).isPresent();
-                if ((moves || !isWanted) && isUninstalled(cluster, was.destination(), release)) {
-                    found.add(new Uninstall(cluster, release.id(), isWanted, heldUntil));
+                Optional<ReleaseSpec> next = Optional.ofNullable(now).flatMap(plan -> plan.release(release.id()));
+                if (shared.foreign().contains(List.of(cluster, release.id()))) {
+                    continue;
+                }
+                if (stays && next.isPresent()) {
+                    replace(cluster, release, next.get());
+                } else if (!deployment.policy().keeps() && !policy.keeps() && isDeleted(cluster, was, release)) {
+                    uninstall(
+                            cluster,
+                            release.id(),
+                            (next.isPresent() ? ", and installs it anew" : "") + hold(heldUntil));
                 }
             }
         }
-        return found;
     }
 
-    /** One that is not in the ledger is about to be installed, unless it is known to be somebody else's. */
-    private boolean isUninstalled(String cluster, Destination place, ReleaseSpec release) {
-        if (shared.foreign().contains(List.of(cluster, release.id()))) {
-            return false;
-        }
+    /** One that is not in the ledger is about to be installed. */
+    private boolean isDeleted(String cluster, ClusterPlan was, ReleaseSpec release) {
         return shared.ledger()
-                .provenance(cluster, place.place(), release.id())
+                .provenance(cluster, was.destination().place(), release.id())
                 .map(provenance -> provenance.isDeletedOnRemoval(isUndo))
                 .orElse(true);
+    }
+
+    private void replace(String cluster, ReleaseSpec was, ReleaseSpec now) {
+        if (!was.chart().name().equals(now.chart().name())) {
+            String text =
+                    "replaces the chart %s of the release %s by %s, which deletes its other objects and volume claims"
+                            .formatted(
+                                    was.chart().name(),
+                                    ReleaseSpec.title(was.id()),
+                                    now.chart().name());
+            found.add(new Effect(cluster, was.id(), Kind.REPLACE, text));
+        }
+    }
+
+    /** An uninstall that has waited goes ahead when its last hold or protection is taken away. */
+    private void unblock(String cluster, ClusterLedger.Entry removed) {
+        JsonNode was = clustersBefore.get(cluster);
+        JsonNode now = clustersAfter.get(cluster);
+        Optional<RemovalPolicy> earlier = before.policy(removed.deployment());
+        Optional<RemovalPolicy> later = after.policy(removed.deployment());
+        boolean isSettled = later.filter(RemovalPolicy::keeps).isPresent()
+                || (was != null && has(before.plan(was), removed))
+                || (now != null && has(after.plan(now), removed));
+        // The holds of an entry outlast it.
+        boolean isStillHeld = (now == null && was != null && isFuture(Holds.end(was)))
+                || (later.isEmpty()
+                        && earlier.filter(policy -> isFuture(policy.heldUntil()))
+                                .isPresent());
+        if (!isSettled && !isStillHeld && blocks(was, earlier) && !blocks(now, later)) {
+            uninstall(cluster, removed.id(), ", which has waited until now");
+        }
+    }
+
+    private static boolean has(ClusterPlan plan, ClusterLedger.Entry entry) {
+        return plan.destination().place().equals(entry.place())
+                && plan.release(entry.id()).isPresent();
+    }
+
+    private static boolean blocks(@Nullable JsonNode cluster, Optional<RemovalPolicy> deployment) {
+        return Stream.ofNullable(cluster).anyMatch(one -> one.path("protected").asBoolean() || isFuture(Holds.end(one)))
+                || deployment
+                        .filter(one -> one.isProtected() || isFuture(one.heldUntil()))
+                        .isPresent();
+    }
+
+    private void uninstall(String cluster, String id, String more) {
+        String text = "uninstalls the release " + ReleaseSpec.title(id) + " with the volume claims of its chart";
+        found.add(new Effect(cluster, id, Kind.UNINSTALL, text + more));
+    }
+
+    private static String hold(Instant until) {
+        return isFuture(until) ? ", after a hold that lasts until " + until : "";
+    }
+
+    private static boolean isFuture(Instant time) {
+        return Instant.now().isBefore(time);
     }
 }

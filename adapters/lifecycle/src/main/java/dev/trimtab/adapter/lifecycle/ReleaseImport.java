@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Inspector;
-import dev.trimtab.adapter.kubernetes.KubeClient;
-import dev.trimtab.adapter.kubernetes.KubeSession;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,10 +43,8 @@ final class ReleaseImport {
             String name = cluster.path("name").asText();
             ClusterPlan plan = planner.plan(cluster.deepCopy());
             try {
-                if (plan.destination().method().equals("helm")) {
-                    Map<String, HelmRevision> running = running(name, plan);
-                    plan.deployments().forEach(deployment -> take((ObjectNode) cluster, deployment, running));
-                }
+                Map<String, HelmRevision> running = running(name, plan);
+                plan.deployments().forEach(deployment -> take((ObjectNode) cluster, deployment, running));
             } catch (BackendException e) {
                 leaveOut(name, "cluster-not-read", e.reason());
             }
@@ -56,23 +52,20 @@ final class ReleaseImport {
         return new Inspector.Discovery(configuration, leftOut, Set.of());
     }
 
+    /** The release of another target is left to it: that target may have it protected. */
     private Map<String, HelmRevision> running(String cluster, ClusterPlan plan) throws BackendException {
-        ReleaseLedger.At ledger = shared.ledger().at(cluster, plan.destination());
-        List<ReleaseSpec> others = plan.releases().stream()
-                .filter(release -> !ledger.owns(release.id()))
-                .toList();
         Map<String, HelmRevision> running = new HashMap<>();
-        if (others.isEmpty()) {
-            return running;
-        }
-        try (var session = new KubeSession(shared.access())) {
-            KubeClient client = session.client(
-                    plan.destination().apiServer(), plan.destination().credentials());
-            for (ReleaseSpec release : others) {
-                HelmSecrets secrets = HelmSecrets.read(client, release.id());
-                if (!secrets.isEmpty()) {
-                    running.put(release.id(), secrets.inEffect());
-                }
+        for (Map.Entry<String, HelmSecrets> found :
+                new RunningReleases(shared).of(cluster, plan).entrySet()) {
+            Optional<String> other =
+                    shared.owner(cluster).otherTarget(found.getValue().all().getLast());
+            if (other.isPresent()) {
+                leaveOut(
+                        cluster,
+                        "other-target",
+                        ReleaseSpec.title(found.getKey()) + " belongs to the target '" + other.get() + "'");
+            } else {
+                running.put(found.getKey(), found.getValue().inEffect());
             }
         }
         return running;
@@ -106,6 +99,11 @@ final class ReleaseImport {
             HelmRevision runs = running.get(release.id());
             if (runs != null && deployment.releases().stream().anyMatch(own -> own.is(release.id()))) {
                 takeValues(cluster, deployment, release, runs.values());
+                if (!deployment.adopts(release.id())) {
+                    entry(cluster, "deployment", "name", deployment.name())
+                            .withArrayProperty("adopt")
+                            .add(release.name());
+                }
             }
         }
     }

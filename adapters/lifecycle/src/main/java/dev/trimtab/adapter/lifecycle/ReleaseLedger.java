@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.lifecycle;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Provenance;
@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,9 +39,10 @@ final class ReleaseLedger {
     private final Map<String, ClusterPlan> plans = new ConcurrentHashMap<>();
 
     /** Entries that have left, so that the effects of a change are the same after it as before. */
-    private final Cache<List<String>, Provenance> left =
+    private final Cache<List<String>, Entry> left =
             CacheBuilder.newBuilder().expireAfterWrite(REMEMBERED).build();
 
+    private volatile Planner catalog = new Planner(MissingNode.getInstance());
     private volatile boolean isLoaded;
     private volatile boolean awaitsConfirmation;
 
@@ -94,9 +96,9 @@ final class ReleaseLedger {
                                     ? known
                                     : update.assumed(storage.generation(), places.getOrDefault(cluster, List.of()))));
         }
-        // No removal must be due in between: neither this change's, nor that of an unconfirmed one which it undoes.
-        awaitsConfirmation |= change.isUnconfirmed();
+        awaitsConfirmation = true; // nothing is due while ledger and plans are of different configurations
         write(next);
+        catalog = planner;
         news.forEach((cluster, plan) -> plans.compute(cluster, (_, _) -> plan.orElse(null)));
         awaitsConfirmation = change.isUnconfirmed();
         return withRemovals();
@@ -113,22 +115,23 @@ final class ReleaseLedger {
     Optional<Provenance> provenance(String cluster, String place, String id) {
         return of(cluster)
                 .find(place, id)
-                .map(Entry::provenance)
-                .or(() -> Optional.ofNullable(left.getIfPresent(List.of(cluster, place, id))));
+                .or(() -> Optional.ofNullable(left.getIfPresent(List.of(cluster, place, id))))
+                .map(Entry::provenance);
     }
 
-    /**
-     * Says which releases of others may be taken over, in the place of what was said before.
-     *
-     * @param imports by cluster, as {@link ClusterLedger#imports}
-     */
-    synchronized void allowImports(Map<String, Map<String, String>> imports) throws BackendUnavailableException {
-        load();
-        Map<String, @Nullable ClusterLedger> next = new HashMap<>();
-        for (String cluster : Sets.union(clusters.keySet(), imports.keySet())) {
-            next.put(cluster, of(cluster).importing(imports.getOrDefault(cluster, Map.of())));
+    /** The releases that wait for their uninstall or have just had it, each with its cluster. */
+    List<Map.Entry<String, Entry>> removals() {
+        Map<List<String>, Entry> all = new HashMap<>(left.asMap());
+        all.values().removeIf(entry -> entry.fate() != Fate.UNINSTALL);
+        for (String cluster : withRemovals()) {
+            of(cluster).releases().stream()
+                    .filter(entry -> entry.fate() == Fate.UNINSTALL)
+                    .forEach(entry -> all.put(List.of(cluster, entry.place(), entry.id()), entry));
         }
-        write(next);
+        return all.entrySet().stream()
+                .sorted(Comparator.comparing(removal -> removal.getKey().toString()))
+                .map(removal -> Map.entry(removal.getKey().getFirst(), removal.getValue()))
+                .toList();
     }
 
     /** A place has been cleared or given up. A cluster that has no place left is forgotten. */
@@ -160,7 +163,7 @@ final class ReleaseLedger {
             of(cluster).releases().stream()
                     .filter(entry -> ledger == null
                             || ledger.find(entry.place(), entry.id()).isEmpty())
-                    .forEach(entry -> left.put(List.of(cluster, entry.place(), entry.id()), entry.provenance()));
+                    .forEach(entry -> left.put(List.of(cluster, entry.place(), entry.id()), entry));
             clusters.compute(cluster, (_, _) -> ledger);
         });
     }
@@ -190,16 +193,8 @@ final class ReleaseLedger {
                     .toList();
         }
 
-        boolean isImported(String id) {
-            return of(cluster).imports().containsKey(id);
-        }
-
-        /** Whether the configuration says that this release's version may go backwards. */
-        boolean allowsDowngrade(String id) {
-            return wanted(id).filter(ClusterPlan.Deployment::allowsDowngrade).isPresent();
-        }
-
-        private Optional<ClusterPlan.Deployment> wanted(String id) {
+        /** The deployment that has a release here in the newest configuration. */
+        Optional<ClusterPlan.Deployment> wanted(String id) {
             return Optional.ofNullable(plans.get(cluster))
                     .filter(plan -> plan.destination().place().equals(place))
                     .flatMap(plan -> plan.deploymentOf(id));
@@ -217,25 +212,26 @@ final class ReleaseLedger {
             synchronized (ReleaseLedger.this) {
                 ClusterLedger ledger = of(cluster);
                 List<Entry> releases = new ArrayList<>(ledger.releases());
-                Map<String, String> imports = new HashMap<>(ledger.imports());
                 for (String id : ids) {
-                    Provenance provenance = exists.test(id) ? Provenance.ADOPTED : Provenance.CREATED;
+                    boolean isAdopted = exists.test(id);
                     Optional<ClusterPlan.Deployment> wanted = wanted(id);
-                    String beforeImport = imports.remove(id);
+                    boolean isImported =
+                            isAdopted && wanted.filter(by -> by.adopts(id)).isPresent();
                     var entry = new Entry(
                             place,
                             id,
                             "",
-                            provenance,
+                            isAdopted ? Provenance.ADOPTED : Provenance.CREATED,
                             Fate.UNINSTALL,
                             false,
                             0,
-                            provenance == Provenance.ADOPTED ? beforeImport : null);
-                    if (ledger.find(place, id).isEmpty() && (wanted.isPresent() || provenance == Provenance.CREATED)) {
-                        releases.add(wanted.map(entry::wantedBy).orElse(entry));
+                            isImported);
+                    if (ledger.find(place, id).isEmpty() && (wanted.isPresent() || !isAdopted)) {
+                        releases.add(wanted.map(by -> entry.under(by.policy()).with(Fate.WANTED))
+                                .orElse(entry));
                     }
                 }
-                write(Map.of(cluster, ledger.with(releases).importing(imports)));
+                write(Map.of(cluster, ledger.with(releases)));
             }
         }
 
@@ -267,6 +263,15 @@ final class ReleaseLedger {
             Instant heldUntil = Instant.ofEpochSecond(Math.max(ledger.heldUntil(), entry.heldUntil()));
             if (Instant.now().isBefore(heldUntil)) {
                 return Optional.of("a hold that lasts until " + heldUntil);
+            }
+            boolean isProtected = Optional.ofNullable(plans.get(cluster))
+                            .filter(ClusterPlan::isProtected)
+                            .isPresent()
+                    || catalog.policy(entry.deployment())
+                            .filter(RemovalPolicy::isProtected)
+                            .isPresent();
+            if (isProtected) {
+                return Optional.of("the end of its protection");
             }
             return awaitsConfirmation ? Optional.of("the confirmation of a commit") : Optional.empty();
         }

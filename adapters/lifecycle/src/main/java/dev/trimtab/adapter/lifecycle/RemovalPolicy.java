@@ -11,10 +11,13 @@ import java.time.Instant;
  * @param keeps whether they stay on the cluster
  * @param heldUntil the end of its holds; the epoch if it has none
  */
-record RemovalPolicy(String deployment, boolean keeps, Instant heldUntil) {
+record RemovalPolicy(String deployment, boolean keeps, boolean isProtected, Instant heldUntil) {
     /** @param deployment an entry of {@code /deployment} */
     static RemovalPolicy of(JsonNode deployment) {
         return new RemovalPolicy(
-                deployment.path("name").asText(), Placement.keepsReleases(deployment), Holds.end(deployment));
+                deployment.path("name").asText(),
+                Placement.keepsReleases(deployment),
+                deployment.path("protected").asBoolean(),
+                Holds.end(deployment));
     }
 }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.semver4j.Semver;
@@ -120,8 +121,23 @@ final class ClusterRules {
             if (!steps.isEmpty()) {
                 checkHolds(cluster, placement, steps.getFirst());
                 checkDowngrade(cluster, placement, steps);
+            } else if (old != null) {
+                otherChart(old, placement).ifPresent(step -> checkHolds(cluster, placement, step));
             }
         }
+    }
+
+    private static Optional<Step> otherChart(Placement old, Placement placement) {
+        return placement.releases().stream()
+                .flatMap(release -> old.releases().stream()
+                        .filter(was -> old.namespace().equals(placement.namespace())
+                                && was.name().equals(release.name())
+                                && !was.chartName().equals(release.chartName()))
+                        .map(was -> new Step(
+                                "the release '" + release.name() + "'",
+                                "the chart " + was.chartName(),
+                                release.chartName())))
+                .findFirst();
     }
 
     /** A version that changes. */

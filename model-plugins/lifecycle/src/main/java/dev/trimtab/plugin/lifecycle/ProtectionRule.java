@@ -7,15 +7,14 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses to uninstall a release of a cluster or deployment that was protected before the change. For one change and one thread. */
+/** Refuses to uninstall a release, or to give it another chart, in a cluster or deployment that was protected before the change. For one change and one thread. */
 final class ProtectionRule {
     private final ChangedLists lists;
 
@@ -33,7 +32,8 @@ final class ProtectionRule {
                 lists.before("deployment").values().stream().anyMatch(ProtectionRule::isProtected);
         lists.before("cluster").forEach((name, cluster) -> {
             if (hasProtectedDeployment || isProtected(cluster)) {
-                Set<String> staying = staying(cluster, lists.after("cluster").get(name), after);
+                Map<String, String> staying =
+                        staying(cluster, lists.after("cluster").get(name), after);
                 before.placements(cluster).forEach(placement -> check(cluster, placement, staying));
             }
         });
@@ -42,28 +42,36 @@ final class ProtectionRule {
                 .toList();
     }
 
-    private Set<String> staying(JsonNode was, @Nullable JsonNode cluster, Catalog after) {
+    /** The chart of each release that stays. */
+    private Map<String, String> staying(JsonNode was, @Nullable JsonNode cluster, Catalog after) {
         if (cluster == null || !place(was, lists::before).equals(place(cluster, lists::after))) {
-            return Set.of();
+            return Map.of();
         }
-        return after.placements(cluster).stream()
-                .flatMap(placement -> placement.releases().stream().map(release -> id(placement, release)))
-                .collect(Collectors.toSet());
+        Map<String, String> charts = new HashMap<>();
+        after.placements(cluster)
+                .forEach(placement -> placement
+                        .releases()
+                        .forEach(release -> charts.put(id(placement, release), release.chartName())));
+        return charts;
     }
 
-    private void check(JsonNode cluster, Placement placement, Set<String> staying) {
+    private void check(JsonNode cluster, Placement placement, Map<String, String> staying) {
         JsonNode later = lists.after("deployment").getOrDefault(placement.name(), MissingNode.getInstance());
         boolean isGuarded = isProtected(placement.deployment()) || isProtected(cluster);
-        if (!isGuarded || Placement.keepsReleases(placement.deployment()) || Placement.keepsReleases(later)) {
+        if (!isGuarded) {
             return;
         }
+        boolean keeps = Placement.keepsReleases(placement.deployment()) || Placement.keepsReleases(later);
         String name = cluster.path("name").asText();
         Path guarded = isProtected(cluster) ? path("cluster", name) : path("deployment", placement.name());
-        placement.releases().stream()
-                .map(release -> id(placement, release))
-                .filter(id -> !staying.contains(id))
-                .forEach(id -> lost.computeIfAbsent(guarded, _ -> new ArrayList<>())
-                        .add("the release " + id + " from the cluster '" + name + "'"));
+        for (Release release : placement.releases()) {
+            String chart = staying.get(id(placement, release));
+            if (chart == null ? !keeps : !chart.equals(release.chartName())) {
+                lost.computeIfAbsent(guarded, _ -> new ArrayList<>())
+                        .add((chart == null ? "uninstall" : "replace the chart of") + " the release "
+                                + id(placement, release) + " on the cluster '" + name + "'");
+            }
+        }
     }
 
     /** A cluster whose releases get there in another way is cleared first. */
@@ -100,7 +108,7 @@ final class ProtectionRule {
         PathElement entry = guarded.elements().getFirst();
         String more = releases.size() == 1 ? "" : ", and " + (releases.size() - 1) + " more";
         String message =
-                "The %s '%s' is protected, and the change would uninstall %s%s. If that is meant, first set protected to false."
+                "The %s '%s' is protected, and the change would %s%s. If that is meant, first set protected to false."
                         .formatted(entry.name(), entry.keys().get("name"), releases.getFirst(), more);
         return new Violation(guarded, ProposedChange.PROTECTED, null, message, null);
     }

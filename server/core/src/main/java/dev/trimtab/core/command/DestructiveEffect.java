@@ -16,9 +16,15 @@ public record DestructiveEffect(TargetId target, String backend, String system, 
     public enum Kind {
         UNINSTALL,
         DELETE,
+        REPLACE,
         INTERRUPT,
         /** The adapter could not be asked, or names a kind that this server does not know. */
         UNKNOWN;
+
+        /** Whether an adapter can leave it for later, and apply the rest of the change. */
+        public boolean isDeferrable() {
+            return this == UNINSTALL || this == DELETE;
+        }
 
         @Override
         public String toString() {

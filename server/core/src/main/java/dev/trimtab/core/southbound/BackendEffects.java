@@ -66,12 +66,13 @@ final class BackendEffects implements EffectSource {
             if (!features.hasEffects()) {
                 return List.of();
             }
+            List<Backend.SystemEffect> effects = query.of(before, after, isUndo);
             String when = !isUnconfirmed
                     ? ""
-                    : features.defersEffects()
-                            ? "; this waits for the confirmation"
-                            : "; this backend gets the whole change only after the confirmation";
-            return query.of(before, after, isUndo).stream()
+                    : features.needsConfirmation(effects)
+                            ? "; this backend gets the whole change only after the confirmation"
+                            : "; this waits for the confirmation";
+            return effects.stream()
                     .map(one -> new DestructiveEffect(
                             before.target(), name, one.system(), one.kind(), one.path(), one.text() + when))
                     .toList();

@@ -194,7 +194,11 @@ public final class BackendService {
         try {
             commit.accept(change);
         } catch (FailureException e) {
-            backends.prepareImport(target, backend, "{}");
+            boolean awaitsApproval = e.failure() instanceof Failure.ApprovalRequired required
+                    && !required.request().isEmpty();
+            if (!awaitsApproval) {
+                backends.prepareImport(target, backend, "{}");
+            }
             throw e;
         }
     }

@@ -68,6 +68,12 @@ public interface Backend extends AutoCloseable {
     record Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
         public static final Features NONE = new Features(false, false);
 
+        /** Whether an unconfirmed change with these effects has to be kept from the adapter. */
+        public boolean needsConfirmation(List<SystemEffect> effects) {
+            return effects.stream()
+                    .anyMatch(effect -> !defersEffects || !effect.kind().isDeferrable());
+        }
+
         /** Of an adapter that destroys nothing. */
         public Features(boolean wantsEachTransaction, boolean hasPreview) {
             this(wantsEachTransaction, hasPreview, false, false);

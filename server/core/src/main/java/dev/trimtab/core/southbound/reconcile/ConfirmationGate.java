@@ -45,7 +45,7 @@ final class ConfirmationGate {
 
     /** Whether a configuration with these marks must not be sent yet. */
     boolean blocks(TargetSnapshot next, BackendChange.Marks marked) throws BackendUnavailableException {
-        if (!marked.isUnconfirmed() || backend.features().defersEffects()) {
+        if (!marked.isUnconfirmed()) {
             return false;
         }
         if (next.revision().equals(destructive)) {
@@ -55,7 +55,7 @@ final class ConfirmationGate {
         try {
             for (TargetSnapshot sent : held.snapshots()) {
                 if (sent.model().equals(next.model())
-                        && !query.of(sent, next, marked.isUndo()).isEmpty()) {
+                        && backend.features().needsConfirmation(query.of(sent, next, marked.isUndo()))) {
                     destructive = next.revision();
                     return true;
                 }
