@@ -10,6 +10,7 @@ import dev.trimtab.app.cluster.ClusterException;
 import dev.trimtab.app.cluster.NodeCommand;
 import dev.trimtab.app.cluster.status.Role;
 import dev.trimtab.app.cluster.status.StatusText;
+import dev.trimtab.app.start.ClusterSettings;
 import dev.trimtab.app.start.DataKeyFile;
 import dev.trimtab.app.start.ServerConfig;
 import java.io.IOException;
@@ -197,11 +198,12 @@ class ClusterMembershipTest {
 
     @Test
     void versionIsRaisedOnlyWhenAllMembersKnowIt() throws Exception {
+        int next = ClusterSettings.VERSION + 1;
         try (var cluster = new TestCluster(folder).create(3, Map.of())) {
             cluster.addTarget(1, "old");
             for (int node : List.of(1, 2)) {
                 cluster.stop(node);
-                cluster.start(node, Map.of(), 2);
+                cluster.start(node, Map.of(), next);
                 cluster.awaitAll();
             }
             await("the old member leads")
@@ -211,16 +213,20 @@ class ClusterMembershipTest {
             cluster.addTarget(1, "mixed");
             cluster.stop(3);
             cluster.awaitAll();
-            assertThat(cluster.status(1).version()).isEqualTo(1);
+            assertThat(cluster.status(1).version()).isEqualTo(ClusterSettings.VERSION);
 
-            cluster.start(3, Map.of(), 2);
-            await().atMost(TestCluster.PATIENCE).until(() -> cluster.status(3).version() == 2);
+            cluster.start(3, Map.of(), next);
+            await().atMost(TestCluster.PATIENCE).until(() -> cluster.status(3).version() == next);
             cluster.awaitAll();
             cluster.addTarget(2, "new");
 
             assertThat(cluster.history(3)).containsExactly("old", "mixed", "new");
             cluster.start(4);
-            assertRefused(cluster, 4, new NodeCommand.Join(cluster.address(1).toString()), "knows only version 1");
+            assertRefused(
+                    cluster,
+                    4,
+                    new NodeCommand.Join(cluster.address(1).toString()),
+                    "knows only version " + ClusterSettings.VERSION);
             cluster.stop(3);
             cluster.start(3);
             assertThat(cluster.server(3).failure().get(90, TimeUnit.SECONDS)).hasMessageContaining("upgrade this node");

@@ -112,7 +112,7 @@ class StoredDataTest {
             assertRecordsOfFormat2(clients);
         }
 
-        assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 3 ");
+        assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 4 ");
     }
 
     /** The member was killed while a commit waited for confirmation. Its address is part of the folder. */

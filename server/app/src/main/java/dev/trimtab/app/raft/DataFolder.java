@@ -13,6 +13,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class DataFolder implements AutoCloseable {
     /** What this version writes. */
     private static final String FORMAT = "trimtab-store " + Versions.DATA_FORMAT;
-    /** Read as it is. Opening it changes the mark, so that its own release does not misread what is added. */
-    private static final String FORMAT_2 = "trimtab-store 2";
+    /** Read as they are. Opening one changes the mark, so that its own release does not misread what is added. */
+    private static final List<String> EARLIER_FORMATS = List.of("trimtab-store 2", "trimtab-store 3");
 
     static final String FORMAT_FILE = "FORMAT";
     static final String TRANSACTIONS = "transactions";
@@ -129,11 +130,12 @@ final class DataFolder implements AutoCloseable {
         Path file = folder.resolve(FORMAT_FILE);
         if (Files.exists(file)) {
             String found = Files.readString(file).strip();
-            if (found.equals(FORMAT_2 + " " + key.id())) {
+            if (EARLIER_FORMATS.stream().anyMatch(earlier -> found.equals(earlier + " " + key.id()))) {
                 writeFormat(folder, format(key));
                 return;
             }
-            if (!found.startsWith(FORMAT + " ") && !found.startsWith(FORMAT_2 + " ")) {
+            if (!found.startsWith(FORMAT + " ")
+                    && EARLIER_FORMATS.stream().noneMatch(earlier -> found.startsWith(earlier + " "))) {
                 throw new StartException("the data folder " + folder + " is of format '" + found
                         + "', this version reads '" + FORMAT + "': start the version that wrote it");
             }

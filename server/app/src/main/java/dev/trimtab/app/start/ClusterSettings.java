@@ -36,7 +36,7 @@ public record ClusterSettings(
      * The newest cluster version of this release. A release raises it if it writes anything that the one before cannot apply: entries, snapshots,
      * records, or nodes of built-in models. See docs/cluster.md.
      */
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,55}");
     private static final int JOIN_MAX = 16;
