@@ -405,8 +405,8 @@ final class ManagedSystem implements AutoCloseable {
 
     private BackendUnavailableException forgettable(BackendException e) {
         String reason =
-                e.reason() + "; nothing needs this system any more: if it is gone for good, start the adapter with"
-                        + " --forget " + address + ", or name it in the adapter's setting 'forget'";
+                e.reason() + "; nothing needs this system any more: if it is gone for good, name it in the adapter's"
+                        + " setting 'forget', or start an adapter in a process of its own with --forget " + address;
         return e instanceof BackendUnavailableException silent && silent.isSilence()
                 ? new BackendUnavailableException(reason, e)
                 : new BackendUnavailableException(reason);

@@ -6,9 +6,11 @@ import static dev.trimtab.adapter.provisioning.configrepo.SharedFiles.THEIRS;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -89,7 +91,41 @@ final class InventoryMerge {
                     group.getValue().valueStream().map(JsonNode::asText).toList();
             setGroup(group.getKey(), members, ours.path("hosts"));
         }
+        for (Map.Entry<String, JsonNode> group : ours.path("groups").properties()) {
+            Set<String> others = ours.path("hosts")
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            group.getValue().forEach(member -> others.remove(member.asText()));
+            refuseIndirectMembers(group.getKey(), others);
+        }
         return text(lines);
+    }
+
+    /** A range or a child group also has hosts of others, so it cannot become a comment. */
+    private void refuseIndirectMembers(String group, Set<String> outsiders) throws BackendRefusedException {
+        Set<String> sections = new HashSet<>(Set.of(group));
+        for (int known = 0; known < sections.size(); ) {
+            known = sections.size();
+            sections.addAll(entries(sections, ":children"));
+        }
+        for (String entry : entries(sections, "")) {
+            for (String host : outsiders) {
+                if (HostRange.includes(entry, host)) {
+                    throw new BackendRefusedException(path + " cannot be merged: " + host + " does not belong to ["
+                            + group + "], but is in it through a range or a child group; take it out there");
+                }
+            }
+        }
+    }
+
+    /** The first word of each line in the sections of these groups. */
+    private List<String> entries(Set<String> groups, String suffix) {
+        Set<String> sections = groups.stream().map(group -> group + suffix).collect(Collectors.toSet());
+        return lines.stream()
+                .filter(line -> sections.contains(line.section) && line.isContent() && !line.isHeader())
+                .flatMap(line -> line.words().stream().limit(1))
+                .toList();
     }
 
     private void addHost(String host, JsonNode variables) {

@@ -55,10 +55,19 @@ final class YamlMerge {
             return present;
         }
         text = set(text, List.of(), ours);
-        if (!values(text).equals(expected)) {
+        if (!hasValues(text, expected)) {
             throw refusal("setting Trimtab's keys would change others too; write them without anchors and aliases");
         }
         return text;
+    }
+
+    /** A line that has become a comment may have had the anchor of an alias. */
+    private boolean hasValues(String text, JsonNode expected) {
+        try {
+            return values(text).equals(expected);
+        } catch (BackendRefusedException _) {
+            return false;
+        }
     }
 
     /** The text as it would be without us. One of our mappings stays while others have keys in it. */

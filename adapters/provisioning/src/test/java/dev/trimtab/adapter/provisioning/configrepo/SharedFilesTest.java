@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -188,6 +189,23 @@ final class SharedFilesTest {
                 .isInstanceOf(BackendRefusedException.class)
                 .hasMessageContaining("n2 does not belong to [master_nodes]")
                 .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void hostInTheWrongGroupThroughARangeOrAChildRefusesTheChange() throws Exception {
+        for (String theirs : List.of(
+                "[master_nodes]\nn[1:2]\n",
+                "[master_nodes]\n[m:o]2:2222\n",
+                "[master_nodes:children]\nrack\n[rack:children]\nshelf\n[shelf]\nn2\n")) {
+            assertThatThrownBy(() -> mergeHosts(theirs)).hasMessageContaining("through a range or a child group");
+        }
+        assertThat(mergeHosts("[master_nodes]\nn[1:5:2]\nn[02:03]\n")).contains("n[1:5:2]");
+    }
+
+    @Test
+    void anchorOnALineThatWouldBeReplacedIsNamedAsTheCause() {
+        assertThatThrownBy(() -> merge("core:\n  data_iface: &i eth9\nrouter:\n  data_iface: *i\n", OURS))
+                .hasMessageContaining("without anchors and aliases");
     }
 
     @Test

@@ -49,6 +49,9 @@ public final class Releases implements AutoCloseable {
     /** Removals that the store does not have yet, each with the target's last connections. */
     private final Map<TargetId, List<ConnectionSettings>> unrecorded = new ConcurrentHashMap<>();
 
+    /** Why the deletion of a removed target's objects has not finished. */
+    private final Map<TargetId, String> unfinished = new ConcurrentHashMap<>();
+
     private final Set<Supervised> workers = ConcurrentHashMap.newKeySet();
     private volatile Supervisor supervisor = new Supervisor();
     private volatile Runnable awaitLog = () -> {};
@@ -223,6 +226,12 @@ public final class Releases implements AutoCloseable {
             tell(removed, adapter);
             return true;
         } catch (BackendUnavailableException | FailureException e) {
+            if (removed.connection().deletesOnRemoval()) {
+                unfinished.put(
+                        removed.target(),
+                        "the objects of the removed target are not deleted yet; add it again to keep them: "
+                                + e.getMessage());
+            }
             log.atWarn()
                     .addKeyValue("target", removed.target())
                     .addKeyValue("reason", e.getMessage())
@@ -239,6 +248,7 @@ public final class Releases implements AutoCloseable {
                     "the removed target " + removed.target() + " is not released: " + e.getMessage());
         }
         pending(removed).ifPresent(stored -> change(RecordChange.remove(stored)));
+        unfinished.remove(removed.target());
         log.atInfo().addKeyValue("target", removed.target()).log("the adapter has released the removed target");
         onReleased.accept(removed.connection());
     }
@@ -276,6 +286,11 @@ public final class Releases implements AutoCloseable {
             @Override
             public boolean isLeaderOnly() {
                 return true;
+            }
+
+            @Override
+            public Optional<String> health() {
+                return Optional.ofNullable(unfinished.get(target));
             }
 
             @Override
