@@ -38,8 +38,13 @@ final class YamlMerge {
     private static final int NODES_MAX = 100_000;
     private static final int DEPTH_MAX = 100;
 
+    private static final String ANCHORS = "setting Trimtab's keys would change others too; write them without anchors and aliases";
+
     private final String path;
     private int nodes;
+
+    /** From then on, a text that cannot be read has lost the anchor of an alias. */
+    private boolean isEdited;
 
     /** @param path for messages */
     YamlMerge(String path) {
@@ -54,20 +59,12 @@ final class YamlMerge {
         if (expected.equals(before)) {
             return present;
         }
+        isEdited = true;
         text = set(text, List.of(), ours);
-        if (!hasValues(text, expected)) {
-            throw refusal("setting Trimtab's keys would change others too; write them without anchors and aliases");
+        if (!values(text).equals(expected)) {
+            throw refusal(ANCHORS);
         }
         return text;
-    }
-
-    /** A line that has become a comment may have had the anchor of an alias. */
-    private boolean hasValues(String text, JsonNode expected) {
-        try {
-            return values(text).equals(expected);
-        } catch (BackendRefusedException _) {
-            return false;
-        }
     }
 
     /** The text as it would be without us. One of our mappings stays while others have keys in it. */
@@ -189,7 +186,7 @@ final class YamlMerge {
                     .composeString(text)
                     .orElse(null);
         } catch (MarkedYamlEngineException e) { // its message quotes the file, which may have secrets
-            throw refusal("it is not valid YAML"
+            throw refusal(isEdited ? ANCHORS : "it is not valid YAML"
                     + e.getProblemMark()
                             .map(mark -> " in line " + (mark.getLine() + 1))
                             .orElse(""));
