@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eclipse.jgit.internal.storage.file.ObjectDirectory;
 import org.eclipse.jgit.lib.CommitBuilder;
@@ -120,6 +121,26 @@ public final class Remote implements AutoCloseable {
             RevCommit commit = repository.parseCommit(id(id));
             PersonIdent author = commit.getAuthorIdent();
             return new Commit(id, author.getName(), author.getEmailAddress(), commit.getFullMessage());
+        });
+    }
+
+    /** Whether a commit, or one that it merges into its first parent, has such a message. */
+    public boolean bringsMessage(String id, Predicate<String> message) throws BackendException {
+        return branch.locked(repository -> {
+            try (var walk = new RevWalk(repository)) {
+                RevCommit commit = walk.parseCommit(id(id));
+                if (commit.getParentCount() < 2) {
+                    return message.test(commit.getFullMessage());
+                }
+                walk.markStart(commit);
+                walk.markUninteresting(walk.parseCommit(commit.getParent(0)));
+                for (RevCommit brought : walk) {
+                    if (message.test(brought.getFullMessage())) {
+                        return true;
+                    }
+                }
+                return false;
+            }
         });
     }
 

@@ -35,6 +35,8 @@ public record Command(
     /** Whether a command takes something back, and who wants that. */
     public enum Undo {
         NONE,
+        /** Its author says so, and nothing proves it. Adapters spare what they adopted; every rule holds as for any change. */
+        CLAIMED,
         /** Somebody asks for it, or has said what it consists of. */
         REQUESTED,
         /** The server takes back exactly one transaction, as was agreed when that was made. It needs no approval. */
@@ -85,6 +87,11 @@ public record Command(
 
     /** A model's plugin is told so. */
     public boolean isUndo() {
+        return undo == Undo.REQUESTED || undo == Undo.AUTOMATIC;
+    }
+
+    /** Adapters are told so. */
+    public boolean isUndoForAdapters() {
         return undo != Undo.NONE;
     }
 

@@ -50,7 +50,7 @@ public final class RevisionMarks implements WriteCheck {
 
     @Override
     public List<RecordChange> check(Write write) {
-        if (!write.command().isUndo() || write.command().dryRun()) {
+        if (!write.command().isUndoForAdapters() || write.command().dryRun()) {
             return List.of();
         }
         boolean cancels = write.command().undoesPendingCommit();

@@ -314,7 +314,7 @@ public final class TransactionService implements AutoCloseable {
                 CommitResult committed = queue.commit(pending);
                 CommitResult result = committed
                         .withAllocated(allocated.of(command, committed.targets()))
-                        .asUndo(command.isUndo())
+                        .asUndo(command.isUndoForAdapters())
                         .withEffects(effects.of(
                                 command, requireNonNull(pending.parts().get()), removals));
                 return command.dryRun() ? result.withTargets(dryRuns.of(command, result.targets())) : result;

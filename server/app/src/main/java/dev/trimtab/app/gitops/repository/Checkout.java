@@ -53,6 +53,19 @@ final class Checkout {
         folders = TargetFolder.byTarget(all);
     }
 
+    private Checkout(Checkout other, Map<String, FileText> files) {
+        remote = other.remote;
+        keys = other.keys;
+        commit = other.commit;
+        all.putAll(files);
+        folders = TargetFolder.byTarget(all);
+    }
+
+    /** Other files under the name of this commit, to be read. */
+    Checkout with(Map<String, FileText> files) {
+        return new Checkout(this, files);
+    }
+
     private FileText file(Remote.Entry entry) {
         return switch (entry.kind()) {
             case FILE -> new FileText(entry.id(), () -> text(entry.id()));

@@ -17,6 +17,8 @@ import dev.trimtab.app.gitops.settings.Repositories;
 import dev.trimtab.app.gitops.settings.RepositorySettings;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
@@ -29,6 +31,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,12 +47,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes one transaction of one commit. A target whose files are bad is left out, and the others go on. For one use. */
 final class CommitImport {
     private static final int COMMENT_MAX = 1000;
     private static final int NAME_MAX = 100;
     private static final int CONFLICTS_MAX = 20;
+    private static final String WAY_OUT =
+            "a later commit cannot lift the protection, because it is applied together with the"
+                    + " refused one. Revert the commit that destroys, set protected to false in a commit of its own, and then"
+                    + " commit the change again";
 
     private final Services services;
     private final RepositorySettings repository;
@@ -65,6 +73,10 @@ final class CommitImport {
     /** What the commit's change of {@code system} makes of the targets. */
     private Map<TargetId, Optional<TargetSnapshot>> changed = Map.of();
 
+    private final Set<TargetId> guarded = new HashSet<>();
+    private @Nullable TargetId only;
+    private boolean marksReverts = true;
+    private boolean waits;
     private int conflicts;
 
     /** @param isWhole whether all files are compared, and not only those that the commit changes */
@@ -84,8 +96,30 @@ final class CommitImport {
         unrestored = services.unrestored().all().keySet();
     }
 
+    /** Gives the commit to one target that is behind. The others, and the place in the branch, stay as they are. */
+    CommitImport only(TargetId target) {
+        only = target;
+        return this;
+    }
+
+    /** Leaves targets out, for these reasons. */
+    CommitImport without(Map<TargetId, List<FileException.Fault>> reasons) {
+        faults.putAll(reasons);
+        return this;
+    }
+
+    CommitImport markingReverts(boolean marks) {
+        marksReverts = marks;
+        return this;
+    }
+
     List<FileException.Fault> faults() {
         return faults.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Whether a target was left out for a lock or an open request for approval, which end without another commit. */
+    boolean waits() {
+        return waits;
     }
 
     /** The places that the commit changes although Trimtab owns them. */
@@ -104,6 +138,24 @@ final class CommitImport {
      * @param isNew false if the commit has been applied before, so that its author has no part in this
      */
     Position run(boolean isNew) throws BackendException {
+        return carryOut(isNew, false).after();
+    }
+
+    /** In place of {@link #run}; changes nothing. */
+    Trial tryOut() throws BackendException {
+        Map<TargetId, List<DestructiveEffect>> effects =
+                carryOut(true, true).effects().stream().collect(Collectors.groupingBy(this::cause));
+        return new Trial(effects, faults, guarded);
+    }
+
+    private TargetId cause(DestructiveEffect effect) {
+        boolean isRemoved = Optional.empty().equals(changed.get(effect.target()));
+        return only != null ? only : isRemoved ? TargetId.SYSTEM : effect.target();
+    }
+
+    private record Result(Position after, List<DestructiveEffect> effects) {}
+
+    private Result carryOut(boolean isNew, boolean isDryRun) throws BackendException {
         RepositorySettings.Follow follow = Objects.requireNonNull(repository.follow());
         Remote.Commit commit = remote.commit(checkout.commit());
         // With the prefix, no author gets the roles that are bound to a user of the same name.
@@ -119,24 +171,32 @@ final class CommitImport {
             Plan plan = plan(principal);
             Position after = after(plan);
             if (plan.operations().isEmpty()) {
-                after.save(services.store(), repository.name());
-                restored(plan);
-                return after;
+                if (!isDryRun) {
+                    after.save(services.store(), repository.name());
+                    restored(plan);
+                }
+                return new Result(after, List.of());
             }
             try {
-                services.transactions()
+                List<RecordChange> records = isDryRun ? List.of() : records(plan, after);
+                Command.Undo undo = isNew && marksReverts && reverts(plan) ? Command.Undo.CLAIMED : Command.Undo.NONE;
+                CommitResult result = services.transactions()
                         .commit(new Command(
-                                principal, plan.operations(), comment, "", Map.of(), false, records(plan, after)));
-                restored(plan);
-                return after;
+                                principal, plan.operations(), comment, "", Map.of(), isDryRun, records, undo));
+                if (!isDryRun) {
+                    restored(plan);
+                }
+                return new Result(after, result.effects());
             } catch (MistakesException e) {
                 if (!isOvertaken(e.mistakes())) {
                     refused(plan, e.mistakes());
                 }
             } catch (TargetLockedException e) {
+                waits = true;
                 leaveOut(plan, List.of(e.target()), e.failure());
             } catch (FailureException e) {
                 if (e.failure() instanceof Failure.ApprovalRequired required) {
+                    waits |= !required.request().isEmpty();
                     leaveOut(plan, required.targets(), required);
                     continue;
                 }
@@ -153,6 +213,18 @@ final class CommitImport {
                 fault(largest, e.failure().message());
             }
         }
+    }
+
+    /** Whether the commit is a revert, or brings one that has waited. */
+    private boolean reverts(Plan plan) throws BackendException {
+        for (TargetId target :
+                plan.operations().stream().map(Operation::target).distinct().toList()) {
+            if (before.behind.containsKey(target.value())
+                    && new Backlog(remote, before, target, checkout.commit()).hasRevert()) {
+                return true;
+            }
+        }
+        return !checkout.commit().equals(before.commit) && Backlog.isRevert(remote, checkout.commit());
     }
 
     /** Whether somebody has changed what the plan rewrites, so that it is made again. */
@@ -217,7 +289,19 @@ final class CommitImport {
             if (!its.isEmpty()) {
                 faults.put(target, plan.faults(its));
             }
+            if (its.stream().anyMatch(CommitImport::isProtection)) {
+                guarded.add(target);
+                List<FileException.Fault> all = new ArrayList<>(plan.faults(its));
+                FileException.Fault first = all.getFirst();
+                all.set(0, new FileException.Fault(first.file(), first.line(), first.reason() + " In Git, " + WAY_OUT));
+                faults.put(target, all);
+            }
         }
+    }
+
+    private static boolean isProtection(Mistake mistake) {
+        return mistake.failure() instanceof Failure.Invalid invalid
+                && invalid.violations().stream().anyMatch(one -> ProposedChange.PROTECTED.equals(one.rule()));
     }
 
     /** A target does not exist for a role without any right on it. */
@@ -239,6 +323,9 @@ final class CommitImport {
         checkout.targets().stream()
                 .filter(target -> services.isIn(repository, target))
                 .forEach(targets::add);
+        if (only != null) {
+            targets.retainAll(Set.of(only));
+        }
         changed = Map.of();
         if (targets.remove(TargetId.SYSTEM)) {
             add(TargetId.SYSTEM, services.targets().find(TargetId.SYSTEM).map(TargetView::snapshot), plan);
@@ -382,9 +469,16 @@ final class CommitImport {
 
     private Position after(Plan plan) {
         Position after = before.copy();
+        if (only != null) {
+            if (isApplied(plan, only)) {
+                after.behind.put(only.value(), checkout.commit());
+            }
+            return after;
+        }
         after.isUnsigned = false;
         after.behind.clear();
-        faults.keySet().forEach(target -> after.behind.put(target.value(), before.base(target)));
+        after.firstMissed.clear();
+        faults.keySet().forEach(target -> after.leaveBehind(target, before, checkout.commit()));
         after.known.clear();
         plan.files().keySet().forEach(target -> after.known.add(target.value()));
         after.moveTo(checkout.commit());

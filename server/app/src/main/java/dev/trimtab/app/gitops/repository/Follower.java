@@ -8,6 +8,7 @@ import dev.trimtab.app.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Applies the commits of a branch, one after the other. Not thread-safe. */
 final class Follower {
@@ -84,19 +85,23 @@ final class Follower {
         if (problem.isPresent()) {
             faults = List.of(new FileException.Fault("commit " + commit, 0, problem.get()));
             Position after = before.copy();
-            services.targetsOf(repository).forEach(target -> after.behind.put(target.value(), before.base(target)));
+            services.targetsOf(repository).forEach(target -> after.leaveBehind(target, before, commit));
             after.isUnsigned = true;
             after.commit = commit;
             after.save(services.store(), repository.name());
             return after;
         }
-        var work = new CommitImport(
+        var catchUp = new CatchUp(
                 services, repository, remote, before, new Checkout(remote, services.keys(), commit), comparesAll);
+        CommitImport work = catchUp.run();
         Position after = work.run(isNew);
         comparesAll = false;
         faults = work.faults().stream().limit(SHOWN_MAX).toList();
         if (!commit.equals(before.commit)) {
-            notApplied = work.notApplied().stream().limit(SHOWN_MAX).toList();
+            notApplied = Stream.concat(catchUp.notApplied().stream(), work.notApplied().stream())
+                    .distinct()
+                    .limit(SHOWN_MAX)
+                    .toList();
         }
         work.contested().forEach(writer::repair);
         before.behind.keySet().stream()

@@ -43,6 +43,8 @@ final class Position {
     Set<String> known = new TreeSet<>();
     /** Targets that do not have {@link #commit}, with the last one that they got; that is empty if there is none. */
     Map<String, String> behind = new TreeMap<>();
+    /** For the targets that are behind and have got no commit, the first one that they missed. */
+    Map<String, String> firstMissed = new TreeMap<>();
     /** The transactions up to this one are in the branch; -1 before the first write. */
     long written = -1;
     /** Own commits on top of {@link #commit} whose push may have arrived, with their {@link #written}. Saved before the push. */
@@ -81,6 +83,16 @@ final class Position {
     /** The commit that a target has got last; empty if it has got none. */
     String base(TargetId target) {
         return behind.getOrDefault(target.value(), known.contains(target.value()) ? commit : "");
+    }
+
+    /** Notes that a target stays where it was {@code before}, and does not get a commit. */
+    void leaveBehind(TargetId target, Position before, String missed) {
+        String name = target.value();
+        behind.put(name, before.base(target));
+        if (before.base(target).isEmpty()) {
+            firstMissed.put(
+                    name, before.behind.containsKey(name) ? before.firstMissed.getOrDefault(name, missed) : missed);
+        }
     }
 
     /** Moves on to a commit; {@link #behind} says who has not got it. */
