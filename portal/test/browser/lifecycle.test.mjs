@@ -98,7 +98,10 @@ it('shows an uninstall first, and asks before the commit and before its undo', a
   await page.getByRole('button', { name: 'Commit' }).click();
   await page.waitForURL(/history/);
 
-  const { transaction } = await portal.request('PUT', `${DATA}?path=/cluster[name=edge-10]/label[name=tier]`, { name: 'tier', value: 'edge' });
+  const { transaction } = await portal.request('PUT', `${DATA}?path=/cluster[name=edge-10]/label[name=tier]`, {
+    name: 'tier',
+    value: 'edge',
+  });
   await page.goto(`${portal.url}/portal/history/${transaction}`);
   await page.getByRole('button', { name: /^Undo/ }).click();
   await page.getByRole('alert').getByText('uninstalls the release monitoring/monitoring').waitFor();

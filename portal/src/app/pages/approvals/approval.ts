@@ -44,7 +44,9 @@ export class ApprovalPage {
   protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
   protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
   protected readonly me = computed(() => this.session.person()?.name);
-  protected readonly mayCommit = computed(() => this.shown()?.status === 'approved' && !!this.shown()?.changeSet && this.shown()?.author === this.me());
+  protected readonly mayCommit = computed(
+    () => this.shown()?.status === 'approved' && !!this.shown()?.changeSet && this.shown()?.author === this.me(),
+  );
   protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
 
   constructor() {

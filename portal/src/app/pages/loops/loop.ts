@@ -73,7 +73,8 @@ export class LoopPage {
   protected commit(id: string): Promise<void> {
     return this.act(async () => {
       const { effects } = await this.changeSets.review(id);
-      if (effects && JSON.stringify(effects) !== JSON.stringify(this.effects()[id])) this.effects.update(shown => ({ ...shown, [id]: effects }));
+      if (effects && JSON.stringify(effects) !== JSON.stringify(this.effects()[id]))
+        this.effects.update(shown => ({ ...shown, [id]: effects }));
       else await this.changeSets.commit(id, '');
     });
   }

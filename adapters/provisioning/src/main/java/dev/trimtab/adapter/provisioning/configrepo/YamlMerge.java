@@ -38,7 +38,8 @@ final class YamlMerge {
     private static final int NODES_MAX = 100_000;
     private static final int DEPTH_MAX = 100;
 
-    private static final String ANCHORS = "setting Trimtab's keys would change others too; write them without anchors and aliases";
+    private static final String ANCHORS =
+            "setting Trimtab's keys would change others too; write them without anchors and aliases";
 
     private final String path;
     private int nodes;
@@ -186,10 +187,13 @@ final class YamlMerge {
                     .composeString(text)
                     .orElse(null);
         } catch (MarkedYamlEngineException e) { // its message quotes the file, which may have secrets
-            throw refusal(isEdited ? ANCHORS : "it is not valid YAML"
-                    + e.getProblemMark()
-                            .map(mark -> " in line " + (mark.getLine() + 1))
-                            .orElse(""));
+            throw refusal(
+                    isEdited
+                            ? ANCHORS
+                            : "it is not valid YAML"
+                                    + e.getProblemMark()
+                                            .map(mark -> " in line " + (mark.getLine() + 1))
+                                            .orElse(""));
         } catch (YamlEngineException | StackOverflowError _) {
             throw refusal("it is not valid YAML, or too large");
         }
