@@ -139,12 +139,13 @@ public final class SystemsHealth {
      * @param failure what came of it; null if the system holds what it accepted last
      */
     public void checked(TargetId target, URI system, @Nullable BackendException failure) {
+        boolean yieldsToRefusal = failure == null || SystemStatus.after(failure) == SystemStatus.WAITING;
         change(
                 target,
                 system,
                 before -> before == null
                         ? null
-                        : health(before, failure == null ? before.refusal : failure, before.refusal));
+                        : health(before, yieldsToRefusal && before.refusal != null ? before.refusal : failure, before.refusal));
     }
 
     /** These are all the systems that a target's configuration concerns. */

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
+import java.util.Comparator;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -69,10 +71,7 @@ final class CoreCheck {
             before.put(name, was);
             String snssai = Bodies.snssai(slice.body());
             if (twice.contains(snssai) && !snssai.equals(Bodies.snssai(was))) {
-                refuse(
-                        slice,
-                        "another slice of the core has " + snssai
-                                + ", and a core has one set of rules and pools for the same SST and SD. Write another sd");
+                refuseSecond(slice, snssai, after);
             }
             for (JsonNode rule : Bodies.rules(slice.body())) {
                 if (Rules.isForPortZero(rule) && !Rules.has(was, rule)) {
@@ -91,6 +90,20 @@ final class CoreCheck {
         if (hasNewRange || isWorse) {
             refuseRules(needed);
         }
+    }
+
+    private void refuseSecond(WantedObject slice, String snssai, Map<String, JsonNode> after) {
+        Set<String> written = Bodies.byName(puts(Kinds.NETWORK_SLICE)).keySet();
+        Optional<ObjectKey> foreign = after.entrySet().stream()
+                .filter(other -> !written.contains(other.getKey()) && Bodies.snssai(other.getValue()).equals(snssai))
+                .map(other -> new ObjectKey(Kinds.NETWORK_SLICE, core, other.getKey()))
+                .filter(objects::isForeign)
+                .min(Comparator.naturalOrder());
+        refuse(
+                slice,
+                foreign.map(key -> ForeignSlices.named(key) + ",").orElse("another slice of the core") + " has " + snssai
+                        + ", and a core has one set of rules and pools for the same SST and SD. Write another sd"
+                        + foreign.map(key -> ", or " + ForeignSlices.wayOut(key)).orElse(""));
     }
 
     /** Whether a slice that is not written would lose its flow numbers to those that come before it now. */

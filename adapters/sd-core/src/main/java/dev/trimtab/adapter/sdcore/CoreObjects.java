@@ -34,6 +34,12 @@ final class CoreObjects {
         return attached == null ? Map.of() : attached.accepted(kind, endpoint);
     }
 
+    /** Whether no target has the object. Only then may its name be shown to any of them. */
+    boolean isForeign(ObjectKey key) {
+        ClientContext attached = context;
+        return attached != null && !attached.isClaimed(key);
+    }
+
     Set<String> names(URI core, ObjectKind kind) throws BackendException {
         URI uri = Kinds.uri(core, kind);
         JsonNode names = http.send("GET", uri, null).orRefuse(uri.toString()).json();

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import java.util.function.Supplier;
+import dev.trimtab.adapter.kit.Remark;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -34,6 +37,7 @@ final class SdCoreClient implements SystemClient {
     private final ProvisioningTime provisioning;
     private final CoreObjects objects;
     private final Registrations registrations;
+    private final ForeignSlices foreign;
 
     SdCoreClient(JsonHttp http, Subscribers subscribers, Duration timeoutPerSubscriber) {
         this.http = http;
@@ -41,6 +45,7 @@ final class SdCoreClient implements SystemClient {
         this.provisioning = new ProvisioningTime(http, timeoutPerSubscriber);
         this.objects = new CoreObjects(http);
         this.registrations = new Registrations(http, objects);
+        this.foreign = new ForeignSlices(objects);
     }
 
     @Override
@@ -90,16 +95,16 @@ final class SdCoreClient implements SystemClient {
         serveBystanders(key, object.body());
     }
 
-    /** To write a group as the core has it serves its members, and changes nothing else. */
     private void serveBystanders(ObjectKey written, JsonNode body) throws BackendException {
         for (ObjectKey group : Bystanders.of(objects, written, body)) {
-            if (objects.read(group).orElse(null) instanceof ObjectNode held) {
-                write(
-                        group,
-                        held,
-                        true,
-                        provisioning.ofWrite(new WantedObject(group, group.endpoint(), Path.ROOT, held), false));
-            }
+            serve(group);
+        }
+    }
+
+    /** To write a group as the core has it serves its members, and changes nothing else. */
+    private void serve(ObjectKey group) throws BackendException {
+        if (objects.read(group).orElse(null) instanceof ObjectNode held) {
+            write(group, held, true, provisioning.ofWrite(new WantedObject(group, group.endpoint(), Path.ROOT, held), false));
         }
     }
 
@@ -190,6 +195,33 @@ final class SdCoreClient implements SystemClient {
                 .filter(object -> Membership.hasMember(object, unserved))
                 .map(WantedObject::key)
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<String> notReady(URI core, List<WantedObject> wanted) throws BackendException {
+        if (wanted.stream().noneMatch(object -> object.key().kind().isReadable())) {
+            return Optional.empty(); // a user plane without a core
+        }
+        try {
+            Optional<String> clashes = foreign.look(core, wanted);
+            for (ObjectKey group : foreign.freed(core, wanted)) {
+                serve(group);
+                foreign.served(group);
+            }
+            return clashes;
+        } catch (BackendRefusedException e) {
+            return Optional.of(e.reason()); // no change was refused
+        }
+    }
+
+    @Override
+    public List<Remark> remarks(URI core, Supplier<List<WantedObject>> accepted) {
+        return foreign.remarks(core, accepted);
+    }
+
+    @Override
+    public void disconnect(URI core) {
+        foreign.forget(core);
     }
 
     @Override

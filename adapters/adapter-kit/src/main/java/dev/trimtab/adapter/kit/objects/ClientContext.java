@@ -31,6 +31,11 @@ public interface ClientContext {
         return Optional.empty();
     }
 
+    /** Whether the object is one of any target, also of a change that is not finished. */
+    default boolean isClaimed(ObjectKey key) {
+        return ownership(key).isPresent();
+    }
+
     /** The kit asks it before each call that writes. A client that reads or waits within such a call asks again before it writes. */
     default Fence fence() {
         return Fence.NONE;

@@ -47,6 +47,11 @@ final class LedgerContext implements ClientContext {
     }
 
     @Override
+    public boolean isClaimed(ObjectKey key) {
+        return ledgers.owning(key).filter(ledger -> !ledger.isGone(key)).isPresent();
+    }
+
+    @Override
     public Fence fence() {
         return fence;
     }

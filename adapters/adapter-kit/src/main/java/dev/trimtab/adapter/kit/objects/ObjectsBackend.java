@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -269,7 +270,11 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public List<Remark> remarks(TargetId target) {
-        return translator(target).remarks(configurations.getOrDefault(target, MissingNode.getInstance()));
+        JsonNode accepted = configurations.getOrDefault(target, MissingNode.getInstance());
+        List<Remark> remarks = new ArrayList<>(translator(target).remarks(accepted));
+        Ledger ledger = ledgers.of(target);
+        ledger.presentSystems().forEach(system -> remarks.addAll(client.remarks(system, () -> ledger.settled(system))));
+        return remarks;
     }
 
     /** In the background, the deletion has only been assigned to the systems. */

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.function.Supplier;
+import dev.trimtab.adapter.kit.Remark;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -172,6 +174,16 @@ public interface SystemClient extends AutoCloseable {
      */
     default Optional<String> notReady(URI system, List<WantedObject> wanted) throws BackendException {
         return Optional.empty();
+    }
+
+    /**
+     * What is not in effect of a target's objects, by what the client saw last at their system. Calls no system. The server reads remarks
+     * after each change only, so say it in {@link #notReady} too.
+     *
+     * @param accepted gives the objects as the system accepted them last
+     */
+    default List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted) {
+        return List.of();
     }
 
     /**
