@@ -26,13 +26,8 @@ final class Origins {
 
     /** The filters of a slice that a rule comes from. */
     static List<Path> filters(ConfigNode configuration, WantedObject slice, JsonNode rule) {
-        String name = rule.path(Rules.NAME).asText().replaceFirst("_[0-9]+$", "");
         Set<String> applications = configuration.list("onf-application:application", "application-id").stream()
-                .filter(application -> application.list("endpoint", "endpoint-id").stream()
-                        .anyMatch(endpoint ->
-                                FilteringRules.name(application, endpoint).equals(name)
-                                        && endpoint.number("port-start", 0)
-                                                == rule.path(Rules.START).asInt()))
+                .filter(application -> endpointsOf(application, rule).findAny().isPresent())
                 .map(application -> application.key("application-id"))
                 .collect(Collectors.toSet());
         return entries(configuration, slice, "slice", "slice-id")
@@ -40,6 +35,21 @@ final class Origins {
                 .filter(filter -> applications.contains(filter.key("application")))
                 .map(ConfigNode::path)
                 .toList();
+    }
+
+    /** The endpoints of applications that a rule comes from. */
+    static List<Path> endpoints(ConfigNode configuration, JsonNode rule) {
+        return configuration.list("onf-application:application", "application-id").stream()
+                .flatMap(application -> endpointsOf(application, rule))
+                .map(ConfigNode::path)
+                .toList();
+    }
+
+    private static Stream<ConfigNode> endpointsOf(ConfigNode application, JsonNode rule) {
+        String name = rule.path(Rules.NAME).asText().replaceFirst("_[0-9]+$", "");
+        return application.list("endpoint", "endpoint-id").stream()
+                .filter(endpoint -> FilteringRules.name(application, endpoint).equals(name)
+                        && endpoint.number("port-start", 0) == rule.path(Rules.START).asInt());
     }
 
     /** The entries of a group for the devices that have one of these IMSIs. */

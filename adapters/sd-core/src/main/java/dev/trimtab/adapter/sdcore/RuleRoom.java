@@ -61,6 +61,7 @@ final class RuleRoom {
                 int at = rules.indexOf(range.rule());
                 rules.remove(at);
                 rules.addAll(at, Rules.split(range.rule()));
+                tellRates(all, range.rule());
             } else {
                 tellSkipped(all, range);
             }
@@ -91,6 +92,20 @@ final class RuleRoom {
             return Held.WHOLE;
         }
         return Rules.split(rule).stream().allMatch(piece -> Rules.has(accepted, piece)) ? Held.SPLIT : Held.NOT_YET;
+    }
+
+    private static void tellRates(Combination all, JsonNode rule) {
+        int pieces = Rules.pieces(rule);
+        for (String direction : List.of("uplink", "downlink")) {
+            long rate = rule.path("app-mbr-" + direction).asLong();
+            if (rate > 0 && rule.path("action").asText().equals("permit")) {
+                Origins.endpoints(all.configuration(), rule).forEach(endpoint -> all.differs(
+                        endpoint.child("mbr").child(direction),
+                        rate + " bit/s for each of " + pieces + " ranges of ports, " + rate * pieces + " bit/s together",
+                        "The core needs a rule for each " + Rules.PORTS_MAX
+                                + " ports, and limits each rule by itself. Name fewer ports, or all."));
+            }
+        }
     }
 
     private static void tellSkipped(Combination all, Range range) {
