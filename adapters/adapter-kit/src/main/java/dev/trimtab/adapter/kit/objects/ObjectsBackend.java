@@ -70,6 +70,8 @@ public final class ObjectsBackend implements Backend {
     /** What the systems that did not accept a target's last change were to hold, if that change was refused. */
     private final Map<TargetId, Map<URI, Attempt>> failed = new ConcurrentHashMap<>();
 
+    private final Map<TargetId, RefusedChange> refused = new ConcurrentHashMap<>();
+
     /** The systems that got a part of a target's last change, if they converge in the background. */
     private final Map<TargetId, Set<URI>> assigned = new ConcurrentHashMap<>();
 
@@ -186,6 +188,7 @@ public final class ObjectsBackend implements Backend {
         Translator translator = translator(target);
         Map<URI, SystemContent> wanted = translator.translate(configuration.json());
         Map<URI, Attempt> before = failed.remove(target);
+        refused.remove(target);
         var change = new Change(target, wanted, ledgers.of(target), health, this::watched, info);
         try {
             change.apply(recoveries.getOrDefault(target, new TreeMap<>()));
@@ -201,6 +204,7 @@ public final class ObjectsBackend implements Backend {
                                 part.violations().isEmpty() ? List.of() : translator.sources(system)));
             }
             failed.put(target, now);
+            refused.put(target, new RefusedChange(wanted, change.failed(), ledgers.of(target)));
             throw new BackendRefusedException(
                     e.reason(), before != null && before.entrySet().containsAll(now.entrySet()));
         }
@@ -271,7 +275,11 @@ public final class ObjectsBackend implements Backend {
     @Override
     public List<Remark> remarks(TargetId target) {
         JsonNode accepted = configurations.getOrDefault(target, MissingNode.getInstance());
-        List<Remark> remarks = new ArrayList<>(translator(target).remarks(accepted));
+        List<Remark> translated = translator(target).remarks(accepted);
+        RefusedChange change = refused.get(target);
+        List<Remark> remarks = new ArrayList<>(change == null
+                ? translated
+                : change.correct(translated, () -> translator(target, new HashMap<>(), ledgers.heldFor(target)).remarks(accepted)));
         Ledger ledger = ledgers.of(target);
         ledger.presentSystems().forEach(system -> remarks.addAll(client.remarks(system, () -> ledger.settled(system))));
         return remarks;
@@ -304,6 +312,7 @@ public final class ObjectsBackend implements Backend {
         ledgers.of(target).save();
         recoveries.remove(target);
         failed.remove(target);
+        refused.remove(target);
         assigned.remove(target);
         health.retain(target, Set.of());
     }
