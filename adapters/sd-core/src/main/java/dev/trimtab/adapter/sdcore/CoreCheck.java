@@ -24,6 +24,8 @@ import java.util.Set;
  */
 final class CoreCheck {
     private static final JsonNode NOTHING = MissingNode.getInstance();
+    private static final String HOLDS_UP = ". Until this is mended or undone, nothing of this or any later change of the target"
+            + " reaches the core, not even a disabled SIM card";
 
     private final CoreObjects objects;
     private final URI core;
@@ -56,7 +58,7 @@ final class CoreCheck {
             checkMembers(after.values());
         }
         if (!reasons.isEmpty()) {
-            throw new BackendRefusedException(String.join("; ", reasons));
+            throw new BackendRefusedException(String.join("; ", reasons) + HOLDS_UP);
         }
     }
 
