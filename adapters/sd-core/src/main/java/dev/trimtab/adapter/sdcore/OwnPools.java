@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.engine.type.IpPrefix;
@@ -21,6 +22,22 @@ final class OwnPools {
                 domain.differs("subnet", pool.get(), "The user plane gives out addresses from a pool of its own.");
             }
         }
+    }
+
+    /** Whether the user plane of the slice at this path gives out the addresses. */
+    static boolean isUsedBy(ConfigNode configuration, Path slice) {
+        try {
+            for (ConfigNode site : Origins.site(configuration, slice).stream().toList()) {
+                for (ConfigNode node : site.list("slice", "slice-id")) {
+                    if (node.path().equals(slice)) {
+                        return pool(site, node).isPresent();
+                    }
+                }
+            }
+        } catch (UntranslatableException _) {
+            // The translation of the slice refuses it.
+        }
+        return false;
     }
 
     private static Optional<String> pool(ConfigNode site, ConfigNode slice) throws UntranslatableException {

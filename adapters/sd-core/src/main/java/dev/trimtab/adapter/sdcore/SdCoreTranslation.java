@@ -111,6 +111,7 @@ public final class SdCoreTranslation implements Translation {
         SliceMeters.settle(all);
         Collisions.tell(all);
         SharedBySlice.settle(all);
+        OverlappingPools.tell(all);
         RuleRoom.settle(all);
         LiveSessions.tell(all);
     }

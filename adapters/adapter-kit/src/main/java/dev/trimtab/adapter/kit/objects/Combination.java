@@ -39,8 +39,8 @@ public final class Combination {
             return List.of();
         }
 
-        default List<JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
-            return List.of();
+        default Map<String, JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
+            return Map.of();
         }
     }
 
@@ -87,6 +87,11 @@ public final class Combination {
 
     /** The objects of one kind that other targets have at an endpoint. They must not be changed. */
     public List<JsonNode> ofOtherTargets(ObjectKind kind, URI endpoint) {
+        return List.copyOf(held.ofOthers(kind, endpoint).values());
+    }
+
+    /** The same, by name. */
+    public Map<String, JsonNode> ofOtherTargetsByName(ObjectKind kind, URI endpoint) {
         return held.ofOthers(kind, endpoint);
     }
 

@@ -148,9 +148,8 @@ final class Ledgers {
             }
 
             @Override
-            public List<JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
-                return List.copyOf(
-                        settled(kind, endpoint, owner -> !owner.equals(target)).values());
+            public Map<String, JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
+                return settled(kind, endpoint, owner -> !owner.equals(target));
             }
         };
     }
