@@ -38,10 +38,24 @@ final class FilteringRules {
         List<ObjectNode> rules = new ArrayList<>();
         for (ConfigNode filter :
                 slice.list("filter", "application").stream().sorted(ORDER).toList()) {
-            rules.addAll(ofFilter(filter));
+            if (endsAll(rules)) {
+                filter.notNeeded("An earlier filter is for all traffic.");
+            } else {
+                rules.addAll(ofFilter(filter));
+            }
         }
-        rules.addAll(defaults(slice));
+        List<ObjectNode> defaults = defaults(slice);
+        if (!endsAll(rules)) {
+            rules.addAll(defaults);
+        }
         return Rules.distinct(rules);
+    }
+
+    /** Whether the last rule is for all traffic. The PCF makes a default flow of each such rule, so none may follow. */
+    private static boolean endsAll(List<ObjectNode> rules) {
+        return !rules.isEmpty()
+                && !rules.getLast().has("protocol")
+                && rules.getLast().path("endpoint").asText().equals(Networks.ANYWHERE);
     }
 
     static ConfigNode application(ConfigNode root, ConfigNode filter) throws UntranslatableException {
