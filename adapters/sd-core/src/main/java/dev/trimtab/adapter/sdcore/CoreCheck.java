@@ -79,7 +79,7 @@ final class CoreCheck {
                 if (Rules.isForPortZero(rule) && !Rules.has(was, rule)) {
                     refuse(
                             slice,
-                            "SD-Core takes port 0 of " + rule.path(Rules.NAME).asText()
+                            "SD-Core takes port 0 of " + FilteringRules.endpointOfPortZero(rule)
                                     + " for every port. Write the ports that are meant, or 0 to 65535 for all");
                 } else if (Rules.pieces(rule) > 1 && !Rules.has(was, rule)) {
                     needed += Rules.pieces(rule) - 1;

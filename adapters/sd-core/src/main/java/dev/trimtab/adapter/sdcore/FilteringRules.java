@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.sdcore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -67,11 +68,22 @@ final class FilteringRules {
         return application.key("application-id") + "-" + endpoint.key("endpoint-id");
     }
 
+    /** Identifiers have no underscore, so a refusal can tell the endpoint from this name. */
+    private static String nameForPortZero(ConfigNode application, ConfigNode endpoint) {
+        return application.key("application-id") + "_" + endpoint.key("endpoint-id");
+    }
+
+    /** The path of the endpoint that a rule for port 0 comes from. */
+    static String endpointOfPortZero(JsonNode rule) {
+        return rule.path(Rules.NAME).asText().replaceFirst("^([^_]+)_([^_]+).*", "/application[application-id=$1]/endpoint[endpoint-id=$2]");
+    }
+
     private List<ObjectNode> ofFilter(ConfigNode filter) throws UntranslatableException {
         ConfigNode application = application(root, filter);
         if (!Networks.isReachable(application.text("address"))) {
-            String reason =
-                    "SD-Core carries IPv4 only, and no such packet goes to the application's address. It gets no rule.";
+            String reason = application.text("address").contains(":")
+                    ? "SD-Core carries IPv4 only, and no such packet goes to the application's address. It gets no rule."
+                    : "The application's address stands for no host, so no packet goes to it. It gets no rule.";
             filter.notSent(reason);
             application.notSent(reason);
             return List.of();
@@ -93,7 +105,7 @@ final class FilteringRules {
         if (last == 0) {
             endpoint.differs("port-start", "every port", "SD-Core takes port 0 for every port.");
         }
-        ObjectNode rule = rule(name(application, endpoint), filter, application);
+        ObjectNode rule = rule(last == 0 ? nameForPortZero(application, endpoint) : name(application, endpoint), filter, application);
         // Nothing listens at port 0, and all ports need one rule only.
         rule.put(Rules.START, first == 1 && last == Rules.LAST_PORT ? 0 : first)
                 .put(Rules.END, last)

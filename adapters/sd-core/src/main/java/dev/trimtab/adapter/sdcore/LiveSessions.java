@@ -100,7 +100,8 @@ final class LiveSessions {
         }
         if (now != null && hasStayers) {
             tellChanged(now.origin(), ofGroup(group.body()), ofGroup(now.body()));
-            if (slice != null && sliceNow != null) {
+            if (slice != null && sliceNow != null && !SharedInventory.upfName(slice.body()).isEmpty()) { // else it had no sessions
+                tellChanged(sliceNow.origin().parent().child("imsi-definition"), ofNetwork(slice.body()), ofNetwork(sliceNow.body()));
                 tellChanged(sliceNow.origin().child("filter"), ofSlice(slice.body()), ofSlice(sliceNow.body()));
             }
         }
@@ -134,6 +135,10 @@ final class LiveSessions {
                         Bodies.network(group, "dnn-mbr-downlink").asText(),
                         Bodies.network(group, "dnn").asText(),
                         Bodies.pool(group));
+    }
+
+    private static String ofNetwork(JsonNode slice) {
+        return "MCC and MNC " + Bodies.plmn(slice);
     }
 
     private static String ofSlice(JsonNode slice) {
