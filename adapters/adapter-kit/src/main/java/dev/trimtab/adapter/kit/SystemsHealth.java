@@ -145,7 +145,10 @@ public final class SystemsHealth {
                 system,
                 before -> before == null
                         ? null
-                        : health(before, yieldsToRefusal && before.refusal != null ? before.refusal : failure, before.refusal));
+                        : health(
+                                before,
+                                yieldsToRefusal && before.refusal != null ? before.refusal : failure,
+                                before.refusal));
     }
 
     /** These are all the systems that a target's configuration concerns. */

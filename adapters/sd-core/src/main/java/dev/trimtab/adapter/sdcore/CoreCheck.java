@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.sdcore;
 
-import java.util.Comparator;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -12,10 +10,12 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,8 +24,9 @@ import java.util.Set;
  */
 final class CoreCheck {
     private static final JsonNode NOTHING = MissingNode.getInstance();
-    private static final String HOLDS_UP = ". Until this is mended or undone, nothing of this or any later change of the target"
-            + " reaches the core, not even a disabled SIM card";
+    private static final String HOLDS_UP =
+            ". Until this is mended or undone, nothing of this or any later change of the target"
+                    + " reaches the core, not even a disabled SIM card";
 
     private final CoreObjects objects;
     private final URI core;
@@ -97,15 +98,18 @@ final class CoreCheck {
     private void refuseSecond(WantedObject slice, String snssai, Map<String, JsonNode> after) {
         Set<String> written = Bodies.byName(puts(Kinds.NETWORK_SLICE)).keySet();
         Optional<ObjectKey> foreign = after.entrySet().stream()
-                .filter(other -> !written.contains(other.getKey()) && Bodies.snssai(other.getValue()).equals(snssai))
+                .filter(other -> !written.contains(other.getKey())
+                        && Bodies.snssai(other.getValue()).equals(snssai))
                 .map(other -> new ObjectKey(Kinds.NETWORK_SLICE, core, other.getKey()))
                 .filter(objects::isForeign)
                 .min(Comparator.naturalOrder());
         refuse(
                 slice,
-                foreign.map(key -> ForeignSlices.named(key) + ",").orElse("another slice of the core") + " has " + snssai
+                foreign.map(key -> ForeignSlices.named(key) + ",").orElse("another slice of the core") + " has "
+                        + snssai
                         + ", and a core has one set of rules and pools for the same SST and SD. Write another sd"
-                        + foreign.map(key -> ", or " + ForeignSlices.wayOut(key)).orElse(""));
+                        + foreign.map(key -> ", or " + ForeignSlices.wayOut(key))
+                                .orElse(""));
     }
 
     /** Whether a slice that is not written would lose its flow numbers to those that come before it now. */

@@ -75,7 +75,9 @@ final class FilteringRules {
 
     /** The path of the endpoint that a rule for port 0 comes from. */
     static String endpointOfPortZero(JsonNode rule) {
-        return rule.path(Rules.NAME).asText().replaceFirst("^([^_]+)_([^_]+).*", "/application[application-id=$1]/endpoint[endpoint-id=$2]");
+        return rule.path(Rules.NAME)
+                .asText()
+                .replaceFirst("^([^_]+)_([^_]+).*", "/application[application-id=$1]/endpoint[endpoint-id=$2]");
     }
 
     private List<ObjectNode> ofFilter(ConfigNode filter) throws UntranslatableException {
@@ -105,7 +107,8 @@ final class FilteringRules {
         if (last == 0) {
             endpoint.differs("port-start", "every port", "SD-Core takes port 0 for every port.");
         }
-        ObjectNode rule = rule(last == 0 ? nameForPortZero(application, endpoint) : name(application, endpoint), filter, application);
+        ObjectNode rule = rule(
+                last == 0 ? nameForPortZero(application, endpoint) : name(application, endpoint), filter, application);
         // Nothing listens at port 0, and all ports need one rule only.
         rule.put(Rules.START, first == 1 && last == Rules.LAST_PORT ? 0 : first)
                 .put(Rules.END, last)

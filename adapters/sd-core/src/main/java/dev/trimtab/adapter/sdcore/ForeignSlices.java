@@ -73,7 +73,9 @@ final class ForeignSlices {
         }
         seen.put(core, foreign);
         List<Clash> clashes = clashes(core, () -> wanted);
-        clashes.stream().filter(Clash::isOfGroup).forEach(clash -> taken.add(clash.own().key()));
+        clashes.stream()
+                .filter(Clash::isOfGroup)
+                .forEach(clash -> taken.add(clash.own().key()));
         return clashes.isEmpty()
                 ? Optional.empty()
                 : Optional.of(clashes.stream().map(Clash::words).collect(Collectors.joining("; ")));
@@ -111,7 +113,8 @@ final class ForeignSlices {
             for (WantedObject object : own.get()) {
                 boolean clash = object.key().kind().equals(Kinds.NETWORK_SLICE)
                         ? Bodies.snssai(object.body()).equals(snssai)
-                        : object.key().kind().equals(Kinds.DEVICE_GROUP) && groups.contains(object.key().name());
+                        : object.key().kind().equals(Kinds.DEVICE_GROUP)
+                                && groups.contains(object.key().name());
                 if (clash && objects.isForeign(key)) { // a target may have taken it over since
                     clashes.add(new Clash(object, key));
                 }

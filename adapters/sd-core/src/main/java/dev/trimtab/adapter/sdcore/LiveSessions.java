@@ -100,8 +100,13 @@ final class LiveSessions {
         }
         if (now != null && hasStayers) {
             tellChanged(now.origin(), ofGroup(group.body()), ofGroup(now.body()));
-            if (slice != null && sliceNow != null && !SharedInventory.upfName(slice.body()).isEmpty()) { // else it had no sessions
-                tellChanged(sliceNow.origin().parent().child("imsi-definition"), ofNetwork(slice.body()), ofNetwork(sliceNow.body()));
+            if (slice != null
+                    && sliceNow != null
+                    && !SharedInventory.upfName(slice.body()).isEmpty()) { // else it had no sessions
+                tellChanged(
+                        sliceNow.origin().parent().child("imsi-definition"),
+                        ofNetwork(slice.body()),
+                        ofNetwork(sliceNow.body()));
                 tellChanged(sliceNow.origin().child("filter"), ofSlice(slice.body()), ofSlice(sliceNow.body()));
             }
         }

@@ -49,7 +49,8 @@ final class Origins {
         String name = rule.path(Rules.NAME).asText().replaceFirst("_[0-9]+$", "");
         return application.list("endpoint", "endpoint-id").stream()
                 .filter(endpoint -> FilteringRules.name(application, endpoint).equals(name)
-                        && endpoint.number("port-start", 0) == rule.path(Rules.START).asInt());
+                        && endpoint.number("port-start", 0)
+                                == rule.path(Rules.START).asInt());
     }
 
     /** The entries of a group for the devices that have one of these IMSIs. */

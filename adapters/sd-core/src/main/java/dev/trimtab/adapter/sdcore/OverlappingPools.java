@@ -34,13 +34,16 @@ final class OverlappingPools {
         }
 
         Path node() {
-            return slice.parent().child(new PathElement("ip-domain", Map.of("ip-domain-id", domain))).child("subnet");
+            return slice.parent()
+                    .child(new PathElement("ip-domain", Map.of("ip-domain-id", domain)))
+                    .child("subnet");
         }
     }
 
     static void tell(Combination all) {
         Map<URI, List<WantedObject>> groups = all.objects(Kinds.DEVICE_GROUP);
-        all.objects(Kinds.NETWORK_SLICE).forEach((core, slices) -> tell(all, core, slices, groups.getOrDefault(core, List.of())));
+        all.objects(Kinds.NETWORK_SLICE)
+                .forEach((core, slices) -> tell(all, core, slices, groups.getOrDefault(core, List.of())));
     }
 
     private static void tell(Combination all, URI core, List<WantedObject> slices, List<WantedObject> ownGroups) {
@@ -73,7 +76,8 @@ final class OverlappingPools {
             IpPrefix subnet = IpPrefix.parse(Bodies.network(group, "ue-ip-pool").asText());
             if (subnet != null) {
                 pools.add(new Pool(
-                        Bodies.snssai(slice) + " " + Bodies.network(group, "dnn").asText(),
+                        Bodies.snssai(slice) + " "
+                                + Bodies.network(group, "dnn").asText(),
                         userPlane,
                         subnet,
                         origin,

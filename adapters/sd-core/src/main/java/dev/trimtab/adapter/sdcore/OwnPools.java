@@ -1,9 +1,9 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.model.Path;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.engine.type.IpPrefix;
+import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.Optional;
 

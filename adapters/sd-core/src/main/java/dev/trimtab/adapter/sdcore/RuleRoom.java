@@ -99,11 +99,13 @@ final class RuleRoom {
         for (String direction : List.of("uplink", "downlink")) {
             long rate = rule.path("app-mbr-" + direction).asLong();
             if (rate > 0 && rule.path("action").asText().equals("permit")) {
-                Origins.endpoints(all.configuration(), rule).forEach(endpoint -> all.differs(
-                        endpoint.child("mbr").child(direction),
-                        rate + " bit/s for each of " + pieces + " ranges of ports, " + rate * pieces + " bit/s together",
-                        "The core needs a rule for each " + Rules.PORTS_MAX
-                                + " ports, and limits each rule by itself. Name fewer ports, or all."));
+                Origins.endpoints(all.configuration(), rule)
+                        .forEach(endpoint -> all.differs(
+                                endpoint.child("mbr").child(direction),
+                                rate + " bit/s for each of " + pieces + " ranges of ports, " + rate * pieces
+                                        + " bit/s together",
+                                "The core needs a rule for each " + Rules.PORTS_MAX
+                                        + " ports, and limits each rule by itself. Name fewer ports, or all."));
             }
         }
     }

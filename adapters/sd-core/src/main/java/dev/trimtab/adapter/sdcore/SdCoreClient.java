@@ -1,13 +1,12 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import java.util.function.Supplier;
-import dev.trimtab.adapter.kit.Remark;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.objects.ClientContext;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Speaks to the configuration interfaces of cores and user planes. Thread-safe; calls block. */
@@ -104,7 +104,11 @@ final class SdCoreClient implements SystemClient {
     /** To write a group as the core has it serves its members, and changes nothing else. */
     private void serve(ObjectKey group) throws BackendException {
         if (objects.read(group).orElse(null) instanceof ObjectNode held) {
-            write(group, held, true, provisioning.ofWrite(new WantedObject(group, group.endpoint(), Path.ROOT, held), false));
+            write(
+                    group,
+                    held,
+                    true,
+                    provisioning.ofWrite(new WantedObject(group, group.endpoint(), Path.ROOT, held), false));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -277,9 +277,13 @@ public final class ObjectsBackend implements Backend {
         JsonNode accepted = configurations.getOrDefault(target, MissingNode.getInstance());
         List<Remark> translated = translator(target).remarks(accepted);
         RefusedChange change = refused.get(target);
-        List<Remark> remarks = new ArrayList<>(change == null
-                ? translated
-                : change.correct(translated, () -> translator(target, new HashMap<>(), ledgers.heldFor(target)).remarks(accepted)));
+        List<Remark> remarks = new ArrayList<>(
+                change == null
+                        ? translated
+                        : change.correct(
+                                translated,
+                                () -> translator(target, new HashMap<>(), ledgers.heldFor(target))
+                                        .remarks(accepted)));
         Ledger ledger = ledgers.of(target);
         ledger.presentSystems().forEach(system -> remarks.addAll(client.remarks(system, () -> ledger.settled(system))));
         return remarks;

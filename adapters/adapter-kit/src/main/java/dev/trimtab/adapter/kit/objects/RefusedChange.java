@@ -29,8 +29,8 @@ final class RefusedChange {
         for (URI system : failed) {
             compare(wanted.getOrDefault(system, SystemContent.NOTHING).objects(), ledger.settled(system));
         }
-        wanted.forEach((system, content) ->
-                content.objects().forEach(object -> addUpwards(object.origin(), failed.contains(system) ? ofFailed : ofOthers)));
+        wanted.forEach((system, content) -> content.objects()
+                .forEach(object -> addUpwards(object.origin(), failed.contains(system) ? ofFailed : ofOthers)));
     }
 
     private void compare(List<WantedObject> wanted, List<WantedObject> accepted) {
@@ -73,7 +73,8 @@ final class RefusedChange {
         untold.forEach(node -> corrected.add(new Remark(node, Remark.Status.REFUSED, REASON)));
         Set<Remark> known = remarks.stream().anyMatch(this::isDoubtful) ? Set.copyOf(before.get()) : Set.of();
         remarks.stream()
-                .filter(remark -> remark.status() != Remark.Status.REFUSED && (!isDoubtful(remark) || known.contains(remark)))
+                .filter(remark ->
+                        remark.status() != Remark.Status.REFUSED && (!isDoubtful(remark) || known.contains(remark)))
                 .forEach(corrected::add);
         return corrected;
     }

@@ -1,12 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.function.Supplier;
-import dev.trimtab.adapter.kit.Remark;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Speaks to systems of one sort. Thread-safe; calls block until the system answered.
