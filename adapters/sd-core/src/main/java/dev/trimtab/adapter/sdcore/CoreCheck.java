@@ -10,10 +10,12 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,6 +24,9 @@ import java.util.Set;
  */
 final class CoreCheck {
     private static final JsonNode NOTHING = MissingNode.getInstance();
+    private static final String HOLDS_UP =
+            ". Until this is mended or undone, nothing of this or any later change of the target"
+                    + " reaches the core, not even a disabled SIM card";
 
     private final CoreObjects objects;
     private final URI core;
@@ -54,7 +59,7 @@ final class CoreCheck {
             checkMembers(after.values());
         }
         if (!reasons.isEmpty()) {
-            throw new BackendRefusedException(String.join("; ", reasons));
+            throw new BackendRefusedException(String.join("; ", reasons) + HOLDS_UP);
         }
     }
 
@@ -69,16 +74,13 @@ final class CoreCheck {
             before.put(name, was);
             String snssai = Bodies.snssai(slice.body());
             if (twice.contains(snssai) && !snssai.equals(Bodies.snssai(was))) {
-                refuse(
-                        slice,
-                        "another slice of the core has " + snssai
-                                + ", and a core has one set of rules and pools for the same SST and SD. Write another sd");
+                refuseSecond(slice, snssai, after);
             }
             for (JsonNode rule : Bodies.rules(slice.body())) {
                 if (Rules.isForPortZero(rule) && !Rules.has(was, rule)) {
                     refuse(
                             slice,
-                            "SD-Core takes port 0 of " + rule.path(Rules.NAME).asText()
+                            "SD-Core takes port 0 of " + FilteringRules.endpointOfPortZero(rule)
                                     + " for every port. Write the ports that are meant, or 0 to 65535 for all");
                 } else if (Rules.pieces(rule) > 1 && !Rules.has(was, rule)) {
                     needed += Rules.pieces(rule) - 1;
@@ -91,6 +93,23 @@ final class CoreCheck {
         if (hasNewRange || isWorse) {
             refuseRules(needed);
         }
+    }
+
+    private void refuseSecond(WantedObject slice, String snssai, Map<String, JsonNode> after) {
+        Set<String> written = Bodies.byName(puts(Kinds.NETWORK_SLICE)).keySet();
+        Optional<ObjectKey> foreign = after.entrySet().stream()
+                .filter(other -> !written.contains(other.getKey())
+                        && Bodies.snssai(other.getValue()).equals(snssai))
+                .map(other -> new ObjectKey(Kinds.NETWORK_SLICE, core, other.getKey()))
+                .filter(objects::isForeign)
+                .min(Comparator.naturalOrder());
+        refuse(
+                slice,
+                foreign.map(key -> ForeignSlices.named(key) + ",").orElse("another slice of the core") + " has "
+                        + snssai
+                        + ", and a core has one set of rules and pools for the same SST and SD. Write another sd"
+                        + foreign.map(key -> ", or " + ForeignSlices.wayOut(key))
+                                .orElse(""));
     }
 
     /** Whether a slice that is not written would lose its flow numbers to those that come before it now. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Speaks to systems of one sort. Thread-safe; calls block until the system answered.
@@ -172,6 +174,16 @@ public interface SystemClient extends AutoCloseable {
      */
     default Optional<String> notReady(URI system, List<WantedObject> wanted) throws BackendException {
         return Optional.empty();
+    }
+
+    /**
+     * What is not in effect of a target's objects, by what the client saw last at their system. Calls no system. The server reads remarks
+     * after each change only, so say it in {@link #notReady} too.
+     *
+     * @param accepted gives the objects as the system accepted them last
+     */
+    default List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted) {
+        return List.of();
     }
 
     /**
