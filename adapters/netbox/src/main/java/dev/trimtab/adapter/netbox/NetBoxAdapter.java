@@ -32,7 +32,8 @@ public final class NetBoxAdapter implements Adapter {
                 settings,
                 new NetBoxApi(settings, context.access(), context.fence()),
                 translation,
-                new Grants(context.storage(), settings.url()));
+                new Grants(context.storage(), settings.url()),
+ new ReplacedValues(context.storage(), settings.url()));
         return new ObjectsBackend(translation, client, ObjectsSettings.defaults(), context);
     }
 }

@@ -34,6 +34,7 @@ final class NetBoxBatch implements Batch {
     private final NetBoxApi api;
     private final ClientContext context;
     private final Grants grants;
+    private final Restoration restoration;
     private final String message;
     private final List<WantedObject> puts = new ArrayList<>();
     private final Map<ObjectKey, JsonNode> accepted = new HashMap<>();
@@ -43,10 +44,11 @@ final class NetBoxBatch implements Batch {
     private final Map<ObjectKey, JsonNode> present = new HashMap<>();
     private final List<String> takenOver = new ArrayList<>();
 
-    NetBoxBatch(NetBoxApi api, ClientContext context, Grants grants, Optional<TransactionInfo> transaction) {
+    NetBoxBatch(NetBoxApi api, ClientContext context, Grants grants, ReplacedValues replaced, Optional<TransactionInfo> transaction) {
         this.api = api;
         this.context = context;
         this.grants = grants;
+        this.restoration = new Restoration(api, context, replaced);
         this.message = transaction
                 .map(made -> "Trimtab transaction " + made.number() + " by " + made.author()
                         + (made.comment().isBlank() ? "" : ": " + made.comment()))
@@ -100,6 +102,7 @@ final class NetBoxBatch implements Batch {
         requireNoDependents(doomed);
         write(doomed);
         grants.remove(takenOver);
+        restoration.finish();
     }
 
     private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed) throws BackendException {
@@ -126,8 +129,20 @@ final class NetBoxBatch implements Batch {
             deleteAll(ofKind.getKey(), ofKind.getValue());
         }
         for (var ofKind : released.entrySet()) {
+            restore(ofKind.getKey(), ofKind.getValue());
             untag(ofKind.getKey(), ofKind.getValue());
         }
+    }
+
+    private void restore(Kind kind, List<JsonNode> objects) throws BackendException {
+        List<Write> writes = new ArrayList<>();
+        for (JsonNode object : objects) {
+            ObjectNode earlier = restoration.ofReleased(kind, object);
+            if (!earlier.isEmpty()) {
+                writes.add(write(kind, object, body().setAll(earlier)));
+            }
+        }
+        api.write("PATCH", kind.path(), writes);
     }
 
     private boolean isOwn(Kind kind, JsonNode object) {
@@ -232,6 +247,7 @@ final class NetBoxBatch implements Batch {
                 creations.add(new Write(name(object.key()), creation(kind, object)));
             }
         }
+        restoration.save();
         api.write("PATCH", kind.path(), updates);
         List<JsonNode> created = api.write("POST", kind.path(), creations);
         for (int i = 0; i < created.size(); i++) {
@@ -273,6 +289,11 @@ final class NetBoxBatch implements Batch {
         JsonNode before = accepted.get(object.key());
         ObjectNode wanted = before == null ? object.body() : Fields.changed(before, object.body());
         ObjectNode patch = Fields.differing(context.resolve(wanted), Fields.flat(kind, there));
+        if (!object.body().has(Fields.TAGGED)) { // an original has all fields
+            ObjectNode earlier = restoration.of(object, before, there);
+            earlier.fieldNames().forEachRemaining(patch::remove);
+            patch.setAll(Fields.differing(earlier, Fields.flat(kind, there).set("mode", Item.plain(there, "mode"))));
+        }
         addMode(patch, there);
         if (patch.path("rack").isNull()) {
             patch.put("face", "");
@@ -336,6 +357,7 @@ final class NetBoxBatch implements Batch {
     }
 
     private void deleteAll(Kind kind, List<JsonNode> objects) throws BackendException {
+        objects.forEach(object -> restoration.forget(kind, object));
         if (!kind.isShared()) {
             api.write(
                     "DELETE",

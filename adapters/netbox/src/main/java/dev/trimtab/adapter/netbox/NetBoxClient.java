@@ -30,13 +30,15 @@ final class NetBoxClient implements SystemClient {
     private final NetBoxApi api;
     private final NetBoxTranslation translation;
     private final Grants grants;
+    private final ReplacedValues replaced;
     private volatile @Nullable ClientContext context;
 
-    NetBoxClient(NetBoxSettings settings, NetBoxApi api, NetBoxTranslation translation, Grants grants) {
+    NetBoxClient(NetBoxSettings settings, NetBoxApi api, NetBoxTranslation translation, Grants grants, ReplacedValues replaced) {
         this.settings = settings;
         this.api = api;
         this.translation = translation;
         this.grants = grants;
+        this.replaced = replaced;
     }
 
     @Override
@@ -81,7 +83,7 @@ final class NetBoxClient implements SystemClient {
     @Override
     public Optional<Batch> begin(URI endpoint, Optional<TransactionInfo> transaction) {
         return Optional.of(
-                isPresent(endpoint) ? new NetBoxBatch(api, context(), grants, transaction) : new Abandoned());
+                isPresent(endpoint) ? new NetBoxBatch(api, context(), grants, replaced, transaction) : new Abandoned());
     }
 
     private boolean isPresent(URI endpoint) {
