@@ -13,7 +13,12 @@ final class Dependents {
     /** Parts of a device or machine that the adapter never makes. NetBox counts them in the object. */
     private static final Pattern PARTS = Pattern.compile(
             "(console_(server_)?port|power_port|power_outlet|front_port|rear_port|device_bay|module_bay|inventory_item|virtual_disk"
-                    + "|cooling_\\w+)_count|count_fhrp_groups|l2vpn_termination|wireless_link");
+                    + "|cooling_\\w+)_count|count_fhrp_groups|l2vpn_termination|wireless_link|parent_device");
+
+    private static final String CONFIG_CONTEXTS = "extras/config-contexts/";
+    private static final String TUNNEL_ENDS = "vpn/tunnel-terminations/";
+    /** A device or machine of the target may lose its own address: the deletion's effect says so. */
+    private static final Set<String> OWN_ADDRESS = Set.of("primary_ip4_id", "oob_ip_id");
 
     private final NetBoxApi api;
     private final Set<String> changed;
@@ -40,14 +45,17 @@ final class Dependents {
                         new Query("dcim/locations/", "site_id"),
                         new Query("virtualization/clusters/", "site_id"),
                         new Query("wireless/wireless-lans/", "site_id"),
+                        new Query("circuits/circuit-terminations/", "site_id"),
+                        new Query(CONFIG_CONTEXTS, "site_id"),
                         new Query(Kind.RACK.path(), "site_id"),
                         new Query(Kind.VLAN.path(), "site_id"),
                         new Query(Kind.DEVICE.path(), "site_id"),
                         new Query(Kind.MACHINE.path(), "site_id"));
             case RACK ->
-                List.of(new Query("dcim/rack-reservations/", "rack_id"), new Query(Kind.DEVICE.path(), "rack_id"));
+                List.of(new Query("dcim/rack-reservations/", "rack_id"), new Query("ipam/vlan-groups/", "rack", true), new Query(Kind.DEVICE.path(), "rack_id"));
             case VLAN ->
                 List.of(
+                        new Query(Kind.PREFIX.path(), "vlan_id"),
                         new Query(Kind.PORT.path(), "vlan_id", true),
                         new Query(Kind.MACHINE_INTERFACE.path(), "vlan_id", true));
             case DEVICE ->
@@ -58,17 +66,31 @@ final class Dependents {
                         Kind.MAC.path(),
                         Kind.CABLE.path(),
                         "ipam/services/");
-            case PORT, SUBINTERFACE -> of("interface_id", Kind.ADDRESS.path(), Kind.MAC.path(), Kind.CABLE.path());
+            case PORT, SUBINTERFACE -> both(
+ of("interface_id", Kind.ADDRESS.path(), Kind.MAC.path(), Kind.CABLE.path(), TUNNEL_ENDS, "circuits/virtual-circuit-terminations/"),
+ by(Kind.PORT.path(), "parent_id", "bridge_id", "lag_id"));
             case MACHINE -> of("virtual_machine_id", Kind.MACHINE_INTERFACE.path(), "ipam/services/");
-            case MACHINE_INTERFACE -> of("vminterface_id", Kind.ADDRESS.path(), Kind.MAC.path());
-            case ROLE -> of("parent_id", Kind.ROLE.path());
-            case ADDRESS -> of("nat_inside_id", Kind.ADDRESS.path());
-            case TENANT, MANUFACTURER, DEVICE_TYPE, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();
+            case MACHINE_INTERFACE -> both(of("vminterface_id", Kind.ADDRESS.path(), Kind.MAC.path(), TUNNEL_ENDS), by(Kind.MACHINE_INTERFACE.path(), "parent_id", "bridge_id"));
+            case ROLE -> both(of("parent_id", Kind.ROLE.path()), of("device_role_id", CONFIG_CONTEXTS));
+            case ADDRESS -> List.of(new Query(Kind.ADDRESS.path(), "nat_inside_id"), new Query("ipam/services/", "ip_address_id"),
+ new Query(Kind.DEVICE.path(), "primary_ip4_id"), new Query(Kind.DEVICE.path(), "oob_ip_id"), new Query(Kind.MACHINE.path(), "primary_ip4_id"),
+ new Query("dcim/virtual-device-contexts/", "primary_ip4_id"));
+            case TENANT -> of("tenant_id", CONFIG_CONTEXTS);
+            case DEVICE_TYPE -> of("device_type_id", CONFIG_CONTEXTS);
+            case MANUFACTURER, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();
         };
     }
 
     private static List<Query> of(String filter, String... paths) {
         return Stream.of(paths).map(path -> new Query(path, filter)).toList();
+    }
+
+    private static List<Query> by(String path, String... filters) {
+        return Stream.of(filters).map(filter -> new Query(path, filter)).toList();
+    }
+
+    private static List<Query> both(List<Query> some, List<Query> more) {
+        return Stream.concat(some.stream(), more.stream()).toList();
     }
 
     /** @throws BackendRefusedException with the first object that is in the way */
@@ -92,7 +114,9 @@ final class Dependents {
                     boolean isOwnPort = kind == Kind.DEVICE
                             && query.path().equals(Kind.PORT.path())
                             && Port.of(dependent).isPresent(); // NetBox may have made it from a template
-                    if (!api.isTagged(dependent) || !(isOwnPort || changed.contains(place))) {
+                    boolean isOwnHost = OWN_ADDRESS.contains(query.filter())
+                            && List.of(Kind.DEVICE.path(), Kind.MACHINE.path()).contains(query.path());
+                    if (!api.isTagged(dependent) || !(isOwnPort || isOwnHost || changed.contains(place))) {
                         throw refusal(
                                 kind,
                                 some,
