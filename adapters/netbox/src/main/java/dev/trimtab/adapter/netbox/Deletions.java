@@ -38,6 +38,11 @@ final class Deletions {
                         .isPresent();
     }
 
+    /** Whether an adopted object is known to have had the tag before. */
+    static boolean hadTag(Ownership ownership) {
+        return ownership.original().filter(found -> found.path(Fields.TAGGED).asBoolean()).isPresent();
+    }
+
     private static boolean isPortOf(Set<ObjectKey> devices, ObjectKey key) {
         return Kind.of(key) == Kind.PORT
                 && devices.contains(Kind.DEVICE.key(

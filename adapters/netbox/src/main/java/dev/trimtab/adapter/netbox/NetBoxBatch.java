@@ -42,6 +42,9 @@ final class NetBoxBatch implements Batch {
     private final Map<ObjectKey, Optional<WantedObject>> releases = new TreeMap<>();
     private final Map<Kind, List<JsonNode>> released = new TreeMap<>();
     private final Map<ObjectKey, JsonNode> present = new HashMap<>();
+    /** Where the objects are that had the tag before their adoption. Another target may need it. */
+    private final Set<String> taggedBefore = new HashSet<>();
+
     private final List<String> takenOver = new ArrayList<>();
 
     NetBoxBatch(NetBoxApi api, ClientContext context, Grants grants, ReplacedValues replaced, Optional<TransactionInfo> transaction) {
@@ -87,6 +90,11 @@ final class NetBoxBatch implements Batch {
                 .find(Stream.of(puts.stream().map(WantedObject::key).toList(), deletes, releases.keySet())
                         .flatMap(Collection::stream)
                         .toList()));
+        present.forEach((key, there) -> {
+            if (context.ownership(key).filter(Deletions::hadTag).isPresent()) {
+                taggedBefore.add(NetBoxApi.place(Kind.of(key).path(), there));
+            }
+        });
         exchangeBlocks();
         for (WantedObject object : puts) {
             requireOwn(object);
@@ -377,6 +385,7 @@ final class NetBoxBatch implements Batch {
                 "PATCH",
                 kind.path(),
                 objects.stream()
+                        .filter(object -> !taggedBefore.contains(NetBoxApi.place(kind.path(), object)))
                         .map(object -> write(kind, object, tagged(body(), "remove_tags")))
                         .toList());
     }
