@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an adapter's systems in the terms of the model, for {@code trimtab drift} and {@code trimtab import}. It writes nothing there.
- * Thread-safe; may be called during a change. Source: ADR 56.
+ * Reads an adapter's systems in the terms of the model, for {@code trimtab drift} and {@code trimtab import}. It writes nothing there but
+ * the marks of {@link #prepareImport}. Thread-safe; may be called during a change. Source: ADR 56.
  */
 public interface Inspector {
     /** Where the systems differ from the configuration that they accepted last. No difference is inside a node that is missing. */
@@ -26,6 +26,8 @@ public interface Inspector {
     /**
      * An import is about to be committed. When a change asks for the objects of others that it describes, they may be taken over. This
      * must outlast a restart, and replaces the last call. If the commit fails, an empty configuration follows.
+     *
+     * <p>The import may change no configuration. So objects that are the target's already may get a lost mark back in this call.
      */
     void prepareImport(TargetId target, Configuration imported) throws BackendException;
 

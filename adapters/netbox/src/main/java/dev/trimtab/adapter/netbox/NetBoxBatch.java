@@ -124,7 +124,7 @@ final class NetBoxBatch implements Batch {
     /** Tags are taken off last, so that a change that is refused before can be taken back. */
     private void write(NavigableMap<Kind, List<JsonNode>> doomed) throws BackendException {
         if (!puts.isEmpty()) {
-            createTag();
+            Tags.createIfMissing(api, message);
         }
         deleteAll(
                 Kind.CABLE,
@@ -168,7 +168,7 @@ final class NetBoxBatch implements Batch {
         if (there != null && !isOwn(kind, there) && !kind.mayBeForeign() && !isReturned(object)) {
             throw new BackendRefusedException(
                     "NetBox has " + name(object.key()) + " (" + kind.path() + NetBoxApi.id(there)
-                            + "/) without the tag " + api.tag() + ". Import it, or give it the tag there");
+                            + "/) without the tag " + api.tag() + ". Import it if it is as the configuration describes it, or give it the tag there");
         }
     }
 
@@ -220,14 +220,6 @@ final class NetBoxBatch implements Batch {
                 .ifPresent(there ->
                         places.add(NetBoxApi.place(Kind.of(object.key()).path(), there))));
         return places;
-    }
-
-    private void createTag() throws BackendException {
-        if (api.list("extras/tags/", "slug", List.of(api.tag())).isEmpty()) {
-            ObjectNode tag =
-                    body().put("name", api.tag()).put("slug", api.tag()).put("description", "Written by Trimtab");
-            api.write("POST", "extras/tags/", List.of(new Write("the tag " + api.tag(), tag)));
-        }
     }
 
     private void vacate(Map<Kind, List<JsonNode>> doomed) throws BackendException {

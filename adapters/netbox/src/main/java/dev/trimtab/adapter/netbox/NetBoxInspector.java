@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.TreeMap;
+import dev.trimtab.adapter.kit.Provenance;
+import dev.trimtab.adapter.kit.objects.Ownership;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -143,22 +146,39 @@ final class NetBoxInspector implements Inspector {
         return new Importer(settings, api, context, present).run();
     }
 
-    /** Only an object that is as the import describes it is handed over, so an import changes nothing in it but the tags. */
+    /**
+     * Only an object that is as the import describes it is handed over, so an import changes nothing in it but the tags. One that is the
+     * target's already gets its tag back at once: no change would send it, and a correction would also overwrite people's edits.
+     */
     @Override
     public void prepareImport(TargetId target, Configuration imported) throws BackendException {
         Collection<Item> items = translation.items(imported);
         Map<ObjectKey, JsonNode> found = find(items);
         List<String> granted = new ArrayList<>();
+        Map<Kind, List<JsonNode>> own = new TreeMap<>();
         for (Item item : items) {
             Kind kind = Kind.of(item.key());
             JsonNode object = found.get(item.key());
-            if (object != null
-                    && !api.isTagged(object)
-                    && !item.origin().isRoot()
-                    && differing(item, Fields.flat(kind, object), found).isEmpty()) {
+            if (object == null || api.isTagged(object)) {
+                continue;
+            }
+            boolean isAsDescribed = !item.origin().isRoot()
+                    && differing(item, Fields.flat(kind, object), found).isEmpty();
+            Ownership ownership = context.ownership(item.key()).orElse(null);
+            if (ownership != null && (isAsDescribed || isKnown(item.key(), ownership, object))) {
+                context.identify(item.key(), object.path("id"));
+                own.computeIfAbsent(kind, _ -> new ArrayList<>()).add(object);
+            } else if (isAsDescribed) {
                 granted.add(grants.name(kind, object));
             }
         }
+        Tags.giveBack(api, own);
         grants.replace(granted);
+    }
+
+    /** Whether it is the very object of the ledger, and not one of others that is only referred to. */
+    private boolean isKnown(ObjectKey key, Ownership ownership, JsonNode object) {
+        return context.identifier(key).filter(id -> id.asLong() == NetBoxApi.id(object)).isPresent()
+                && (!Kind.of(key).mayBeForeign() || ownership.provenance() == Provenance.CREATED || Deletions.hadTag(ownership));
     }
 }

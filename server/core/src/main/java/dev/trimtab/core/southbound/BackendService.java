@@ -201,6 +201,7 @@ public final class BackendService {
             }
             throw e;
         }
+        backends.imported(target);
     }
 
     private VisibleTarget requireChangeOfAll(Principal principal, TargetId target) {

@@ -221,6 +221,11 @@ public final class Southbound implements Backends, AutoCloseable {
         watch(target, backend).prepareImport(json);
     }
 
+    @Override
+    public void imported(TargetId target) {
+        backends(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::imported));
+    }
+
     private DriftWatch watch(TargetId target, String backend) {
         Set<String> names = targets.backends(target);
         if (names.isEmpty()) {

@@ -137,6 +137,14 @@ public final class DriftWatch implements Controller {
         DeviceConfiguration.prepareImport(json, backend);
     }
 
+    /** An adapter may take now what it has refused, and differ less. */
+    public void imported() {
+        if (backend.inspection().isPresent()) {
+            backlog.signal();
+            look();
+        }
+    }
+
     /** Gives the backend the configuration again, whatever it has. */
     public synchronized void correct() {
         isCorrecting = true;
