@@ -86,10 +86,7 @@ final class NetBoxBatch implements Batch {
 
     @Override
     public void commit() throws BackendException {
-        present.putAll(new Finder(api, context)
-                .find(Stream.of(puts.stream().map(WantedObject::key).toList(), deletes, releases.keySet())
-                        .flatMap(Collection::stream)
-                        .toList()));
+        find(puts.stream().map(WantedObject::key).toList());
         present.forEach((key, there) -> {
             if (context.ownership(key).filter(Deletions::hadTag).isPresent()) {
                 taggedBefore.add(NetBoxApi.place(Kind.of(key).path(), there));
@@ -107,14 +104,33 @@ final class NetBoxBatch implements Batch {
         releases.forEach((key, original) -> original.filter(_ -> present.containsKey(key))
                 .filter(_ -> api.isTagged(Objects.requireNonNull(present.get(key))))
                 .ifPresent(puts::add));
-        requireNoDependents(doomed);
+        requireNoDependents(doomed, written());
         write(doomed);
         grants.remove(takenOver);
         restoration.finish();
     }
 
-    private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed) throws BackendException {
-        Set<String> changed = written();
+    /** Refuses the deletions that {@link #commit} would refuse in a change that also writes these objects. Writes nothing. */
+    void checkDeletions(List<ObjectKey> written) throws BackendException {
+        find(written);
+        Set<String> changed = places(written);
+        Set<String> seen = new HashSet<>(changed);
+        leaving(releases.keySet(), seen);
+        changed.addAll(places(releases.keySet().stream()
+                .filter(key -> context.ownership(key).filter(Deletions::hadTag).isPresent()) // it gets its original back
+                .toList()));
+        requireNoDependents(leaving(deletes, seen), changed);
+    }
+
+    private void find(List<ObjectKey> written) throws BackendException {
+        present.putAll(new Finder(api, context)
+                .find(Stream.of(written, deletes, releases.keySet())
+                        .flatMap(Collection::stream)
+                        .toList()));
+    }
+
+    /** @param changed where the objects of the writes are; gets the doomed ones */
+    private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed, Set<String> changed) throws BackendException {
         doomed.forEach((kind, objects) -> objects.forEach(object -> changed.add(NetBoxApi.place(kind.path(), object))));
         for (var ofKind : doomed.entrySet()) {
             new Dependents(api, changed).requireNoneOfOthers(ofKind.getKey(), ofKind.getValue());
@@ -215,10 +231,13 @@ final class NetBoxBatch implements Batch {
 
     /** Where the objects of the writes are. */
     private Set<String> written() {
+        return places(puts.stream().map(WantedObject::key).toList());
+    }
+
+    private Set<String> places(List<ObjectKey> keys) {
         Set<String> places = new HashSet<>();
-        puts.forEach(object -> Optional.ofNullable(present.get(object.key()))
-                .ifPresent(there ->
-                        places.add(NetBoxApi.place(Kind.of(object.key()).path(), there))));
+        keys.forEach(key -> Optional.ofNullable(present.get(key))
+                .ifPresent(there -> places.add(NetBoxApi.place(Kind.of(key).path(), there))));
         return places;
     }
 

@@ -86,6 +86,17 @@ final class NetBoxClient implements SystemClient {
                 isPresent(endpoint) ? new NetBoxBatch(api, context(), grants, replaced, transaction) : new Abandoned());
     }
 
+    @Override
+    public void previewDeletions(URI endpoint, List<ObjectKey> deletes, List<ObjectKey> written, List<ObjectKey> released)
+            throws BackendException {
+        if (isPresent(endpoint)) {
+            var batch = new NetBoxBatch(api, context(), grants, replaced, Optional.empty());
+            deletes.forEach(batch::delete);
+            released.forEach(key -> batch.release(key, Optional.empty()));
+            batch.checkDeletions(written);
+        }
+    }
+
     private boolean isPresent(URI endpoint) {
         return endpoint.equals(api.url());
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.HashMap;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Preview;
@@ -71,10 +73,26 @@ final class Previews {
                     .filter(key -> key.endpoint().equals(endpoint))
                     .toList();
             text.append(client.preview(endpoint, puts, deletes).orElseGet(() -> names(puts, deletes, moves)));
+            if (!deletes.isEmpty()) {
+                List<ObjectKey> released = leaving.getOrDefault(true, List.of()).stream()
+                        .filter(key -> key.endpoint().equals(endpoint))
+                        .toList();
+                try {
+                    client.previewDeletions(endpoint, deletes, presentKeys(puts, moves), released);
+                } catch (BackendUnavailableException e) {
+                    text.append("the deletions are not checked: ").append(e.reason()).append('\n');
+                }
+            }
         }
         leaving.getOrDefault(true, List.of())
                 .forEach(key -> text.append("release ").append(key).append('\n'));
         return text.toString();
+    }
+
+    private static List<ObjectKey> presentKeys(List<WantedObject> puts, Moves moves) {
+        Map<ObjectKey, ObjectKey> from = new HashMap<>();
+        moves.to().forEach((old, key) -> from.put(key, old));
+        return puts.stream().map(object -> from.getOrDefault(object.key(), object.key())).toList();
     }
 
     private boolean isReleased(ObjectKey key) {

@@ -167,6 +167,16 @@ public interface SystemClient extends AutoCloseable {
     }
 
     /**
+     * For a preview: refuses the deletions that the change would refuse. Has no side effects. May be called during a change.
+     *
+     * @param deletes at least one
+     * @param written the objects that the change writes. One that moves has the key that the ledger has for it now
+     * @param released the objects that it releases
+     */
+    default void previewDeletions(URI endpoint, List<ObjectKey> deletes, List<ObjectKey> written, List<ObjectKey> released)
+            throws BackendException {}
+
+    /**
      * Why a system that has accepted these objects is not ready yet; empty if it is ready. Until then its status is {@code waiting}.
      * Asked after each change and each check.
      */
