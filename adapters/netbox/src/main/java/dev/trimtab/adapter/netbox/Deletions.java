@@ -40,7 +40,10 @@ final class Deletions {
 
     /** Whether an adopted object is known to have had the tag before. */
     static boolean hadTag(Ownership ownership) {
-        return ownership.original().filter(found -> found.path(Fields.TAGGED).asBoolean()).isPresent();
+        return ownership
+                .original()
+                .filter(found -> found.path(Fields.TAGGED).asBoolean())
+                .isPresent();
     }
 
     private static boolean isPortOf(Set<ObjectKey> devices, ObjectKey key) {

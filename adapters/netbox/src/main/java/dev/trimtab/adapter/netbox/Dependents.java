@@ -52,7 +52,10 @@ final class Dependents {
                         new Query(Kind.DEVICE.path(), "site_id"),
                         new Query(Kind.MACHINE.path(), "site_id"));
             case RACK ->
-                List.of(new Query("dcim/rack-reservations/", "rack_id"), new Query("ipam/vlan-groups/", "rack", true), new Query(Kind.DEVICE.path(), "rack_id"));
+                List.of(
+                        new Query("dcim/rack-reservations/", "rack_id"),
+                        new Query("ipam/vlan-groups/", "rack", true),
+                        new Query(Kind.DEVICE.path(), "rack_id"));
             case VLAN ->
                 List.of(
                         new Query(Kind.PREFIX.path(), "vlan_id"),
@@ -66,15 +69,30 @@ final class Dependents {
                         Kind.MAC.path(),
                         Kind.CABLE.path(),
                         "ipam/services/");
-            case PORT, SUBINTERFACE -> both(
- of("interface_id", Kind.ADDRESS.path(), Kind.MAC.path(), Kind.CABLE.path(), TUNNEL_ENDS, "circuits/virtual-circuit-terminations/"),
- by(Kind.PORT.path(), "parent_id", "bridge_id", "lag_id"));
+            case PORT, SUBINTERFACE ->
+                both(
+                        of(
+                                "interface_id",
+                                Kind.ADDRESS.path(),
+                                Kind.MAC.path(),
+                                Kind.CABLE.path(),
+                                TUNNEL_ENDS,
+                                "circuits/virtual-circuit-terminations/"),
+                        by(Kind.PORT.path(), "parent_id", "bridge_id", "lag_id"));
             case MACHINE -> of("virtual_machine_id", Kind.MACHINE_INTERFACE.path(), "ipam/services/");
-            case MACHINE_INTERFACE -> both(of("vminterface_id", Kind.ADDRESS.path(), Kind.MAC.path(), TUNNEL_ENDS), by(Kind.MACHINE_INTERFACE.path(), "parent_id", "bridge_id"));
+            case MACHINE_INTERFACE ->
+                both(
+                        of("vminterface_id", Kind.ADDRESS.path(), Kind.MAC.path(), TUNNEL_ENDS),
+                        by(Kind.MACHINE_INTERFACE.path(), "parent_id", "bridge_id"));
             case ROLE -> both(of("parent_id", Kind.ROLE.path()), of("device_role_id", CONFIG_CONTEXTS));
-            case ADDRESS -> List.of(new Query(Kind.ADDRESS.path(), "nat_inside_id"), new Query("ipam/services/", "ip_address_id"),
- new Query(Kind.DEVICE.path(), "primary_ip4_id"), new Query(Kind.DEVICE.path(), "oob_ip_id"), new Query(Kind.MACHINE.path(), "primary_ip4_id"),
- new Query("dcim/virtual-device-contexts/", "primary_ip4_id"));
+            case ADDRESS ->
+                List.of(
+                        new Query(Kind.ADDRESS.path(), "nat_inside_id"),
+                        new Query("ipam/services/", "ip_address_id"),
+                        new Query(Kind.DEVICE.path(), "primary_ip4_id"),
+                        new Query(Kind.DEVICE.path(), "oob_ip_id"),
+                        new Query(Kind.MACHINE.path(), "primary_ip4_id"),
+                        new Query("dcim/virtual-device-contexts/", "primary_ip4_id"));
             case TENANT -> of("tenant_id", CONFIG_CONTEXTS);
             case DEVICE_TYPE -> of("device_type_id", CONFIG_CONTEXTS);
             case MANUFACTURER, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();

@@ -33,7 +33,7 @@ public final class NetBoxAdapter implements Adapter {
                 new NetBoxApi(settings, context.access(), context.fence()),
                 translation,
                 new Grants(context.storage(), settings.url()),
- new ReplacedValues(context.storage(), settings.url()));
+                new ReplacedValues(context.storage(), settings.url()));
         return new ObjectsBackend(translation, client, ObjectsSettings.defaults(), context);
     }
 }

@@ -47,7 +47,12 @@ final class NetBoxBatch implements Batch {
 
     private final List<String> takenOver = new ArrayList<>();
 
-    NetBoxBatch(NetBoxApi api, ClientContext context, Grants grants, ReplacedValues replaced, Optional<TransactionInfo> transaction) {
+    NetBoxBatch(
+            NetBoxApi api,
+            ClientContext context,
+            Grants grants,
+            ReplacedValues replaced,
+            Optional<TransactionInfo> transaction) {
         this.api = api;
         this.context = context;
         this.grants = grants;
@@ -117,7 +122,8 @@ final class NetBoxBatch implements Batch {
         Set<String> seen = new HashSet<>(changed);
         leaving(releases.keySet(), seen);
         changed.addAll(places(releases.keySet().stream()
-                .filter(key -> context.ownership(key).filter(Deletions::hadTag).isPresent()) // it gets its original back
+                .filter(key ->
+                        context.ownership(key).filter(Deletions::hadTag).isPresent()) // it gets its original back
                 .toList()));
         requireNoDependents(leaving(deletes, seen), changed);
     }
@@ -130,7 +136,8 @@ final class NetBoxBatch implements Batch {
     }
 
     /** @param changed where the objects of the writes are; gets the doomed ones */
-    private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed, Set<String> changed) throws BackendException {
+    private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed, Set<String> changed)
+            throws BackendException {
         doomed.forEach((kind, objects) -> objects.forEach(object -> changed.add(NetBoxApi.place(kind.path(), object))));
         for (var ofKind : doomed.entrySet()) {
             new Dependents(api, changed).requireNoneOfOthers(ofKind.getKey(), ofKind.getValue());
@@ -182,9 +189,9 @@ final class NetBoxBatch implements Batch {
         Kind kind = Kind.of(object.key());
         JsonNode there = present.get(object.key());
         if (there != null && !isOwn(kind, there) && !kind.mayBeForeign() && !isReturned(object)) {
-            throw new BackendRefusedException(
-                    "NetBox has " + name(object.key()) + " (" + kind.path() + NetBoxApi.id(there)
-                            + "/) without the tag " + api.tag() + ". Import it if it is as the configuration describes it, or give it the tag there");
+            throw new BackendRefusedException("NetBox has " + name(object.key()) + " (" + kind.path()
+                    + NetBoxApi.id(there) + "/) without the tag " + api.tag()
+                    + ". Import it if it is as the configuration describes it, or give it the tag there");
         }
     }
 

@@ -33,7 +33,12 @@ final class NetBoxClient implements SystemClient {
     private final ReplacedValues replaced;
     private volatile @Nullable ClientContext context;
 
-    NetBoxClient(NetBoxSettings settings, NetBoxApi api, NetBoxTranslation translation, Grants grants, ReplacedValues replaced) {
+    NetBoxClient(
+            NetBoxSettings settings,
+            NetBoxApi api,
+            NetBoxTranslation translation,
+            Grants grants,
+            ReplacedValues replaced) {
         this.settings = settings;
         this.api = api;
         this.translation = translation;
@@ -87,7 +92,8 @@ final class NetBoxClient implements SystemClient {
     }
 
     @Override
-    public void previewDeletions(URI endpoint, List<ObjectKey> deletes, List<ObjectKey> written, List<ObjectKey> released)
+    public void previewDeletions(
+            URI endpoint, List<ObjectKey> deletes, List<ObjectKey> written, List<ObjectKey> released)
             throws BackendException {
         if (isPresent(endpoint)) {
             var batch = new NetBoxBatch(api, context(), grants, replaced, Optional.empty());

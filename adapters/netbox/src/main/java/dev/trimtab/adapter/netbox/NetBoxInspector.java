@@ -1,8 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.TreeMap;
-import dev.trimtab.adapter.kit.Provenance;
-import dev.trimtab.adapter.kit.objects.Ownership;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,8 +9,10 @@ import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Inspector.Difference;
 import dev.trimtab.adapter.kit.Inspector.Discovery;
+import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.Ownership;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Compares NetBox with a configuration, and prepares imports. Thread-safe. */
 final class NetBoxInspector implements Inspector {
@@ -178,7 +178,11 @@ final class NetBoxInspector implements Inspector {
 
     /** Whether it is the very object of the ledger, and not one of others that is only referred to. */
     private boolean isKnown(ObjectKey key, Ownership ownership, JsonNode object) {
-        return context.identifier(key).filter(id -> id.asLong() == NetBoxApi.id(object)).isPresent()
-                && (!Kind.of(key).mayBeForeign() || ownership.provenance() == Provenance.CREATED || Deletions.hadTag(ownership));
+        return context.identifier(key)
+                        .filter(id -> id.asLong() == NetBoxApi.id(object))
+                        .isPresent()
+                && (!Kind.of(key).mayBeForeign()
+                        || ownership.provenance() == Provenance.CREATED
+                        || Deletions.hadTag(ownership));
     }
 }

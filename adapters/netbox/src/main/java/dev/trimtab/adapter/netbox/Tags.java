@@ -17,8 +17,10 @@ final class Tags {
     /** @param message for NetBox's change log */
     static void createIfMissing(NetBoxApi api, String message) throws BackendException {
         if (api.list("extras/tags/", "slug", List.of(api.tag())).isEmpty()) {
-            ObjectNode tag =
-                    body(message).put("name", api.tag()).put("slug", api.tag()).put("description", "Written by Trimtab");
+            ObjectNode tag = body(message)
+                    .put("name", api.tag())
+                    .put("slug", api.tag())
+                    .put("description", "Written by Trimtab");
             api.write("POST", "extras/tags/", List.of(new Write("the tag " + api.tag(), tag)));
         }
     }
@@ -30,7 +32,12 @@ final class Tags {
         }
         for (var ofKind : objects.entrySet()) {
             Kind kind = ofKind.getKey();
-            api.write("PATCH", kind.path(), ofKind.getValue().stream().map(object -> tagging(api, kind, object)).toList());
+            api.write(
+                    "PATCH",
+                    kind.path(),
+                    ofKind.getValue().stream()
+                            .map(object -> tagging(api, kind, object))
+                            .toList());
         }
     }
 

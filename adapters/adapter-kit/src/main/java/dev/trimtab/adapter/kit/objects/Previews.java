@@ -1,13 +1,13 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.HashMap;
-import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +80,9 @@ final class Previews {
                 try {
                     client.previewDeletions(endpoint, deletes, presentKeys(puts, moves), released);
                 } catch (BackendUnavailableException e) {
-                    text.append("the deletions are not checked: ").append(e.reason()).append('\n');
+                    text.append("the deletions are not checked: ")
+                            .append(e.reason())
+                            .append('\n');
                 }
             }
         }
@@ -92,7 +94,9 @@ final class Previews {
     private static List<ObjectKey> presentKeys(List<WantedObject> puts, Moves moves) {
         Map<ObjectKey, ObjectKey> from = new HashMap<>();
         moves.to().forEach((old, key) -> from.put(key, old));
-        return puts.stream().map(object -> from.getOrDefault(object.key(), object.key())).toList();
+        return puts.stream()
+                .map(object -> from.getOrDefault(object.key(), object.key()))
+                .toList();
     }
 
     private boolean isReleased(ObjectKey key) {

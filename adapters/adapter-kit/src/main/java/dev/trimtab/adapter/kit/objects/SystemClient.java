@@ -173,7 +173,8 @@ public interface SystemClient extends AutoCloseable {
      * @param written the objects that the change writes. One that moves has the key that the ledger has for it now
      * @param released the objects that it releases
      */
-    default void previewDeletions(URI endpoint, List<ObjectKey> deletes, List<ObjectKey> written, List<ObjectKey> released)
+    default void previewDeletions(
+            URI endpoint, List<ObjectKey> deletes, List<ObjectKey> written, List<ObjectKey> released)
             throws BackendException {}
 
     /**
