@@ -34,6 +34,7 @@ final class NetBoxBatch implements Batch {
     private final NetBoxApi api;
     private final ClientContext context;
     private final Grants grants;
+    private final Restoration restoration;
     private final String message;
     private final List<WantedObject> puts = new ArrayList<>();
     private final Map<ObjectKey, JsonNode> accepted = new HashMap<>();
@@ -41,12 +42,21 @@ final class NetBoxBatch implements Batch {
     private final Map<ObjectKey, Optional<WantedObject>> releases = new TreeMap<>();
     private final Map<Kind, List<JsonNode>> released = new TreeMap<>();
     private final Map<ObjectKey, JsonNode> present = new HashMap<>();
+    /** Where the objects are that had the tag before their adoption. Another target may need it. */
+    private final Set<String> taggedBefore = new HashSet<>();
+
     private final List<String> takenOver = new ArrayList<>();
 
-    NetBoxBatch(NetBoxApi api, ClientContext context, Grants grants, Optional<TransactionInfo> transaction) {
+    NetBoxBatch(
+            NetBoxApi api,
+            ClientContext context,
+            Grants grants,
+            ReplacedValues replaced,
+            Optional<TransactionInfo> transaction) {
         this.api = api;
         this.context = context;
         this.grants = grants;
+        this.restoration = new Restoration(api, context, replaced);
         this.message = transaction
                 .map(made -> "Trimtab transaction " + made.number() + " by " + made.author()
                         + (made.comment().isBlank() ? "" : ": " + made.comment()))
@@ -81,10 +91,12 @@ final class NetBoxBatch implements Batch {
 
     @Override
     public void commit() throws BackendException {
-        present.putAll(new Finder(api, context)
-                .find(Stream.of(puts.stream().map(WantedObject::key).toList(), deletes, releases.keySet())
-                        .flatMap(Collection::stream)
-                        .toList()));
+        find(puts.stream().map(WantedObject::key).toList());
+        present.forEach((key, there) -> {
+            if (context.ownership(key).filter(Deletions::hadTag).isPresent()) {
+                taggedBefore.add(NetBoxApi.place(Kind.of(key).path(), there));
+            }
+        });
         exchangeBlocks();
         for (WantedObject object : puts) {
             requireOwn(object);
@@ -97,13 +109,35 @@ final class NetBoxBatch implements Batch {
         releases.forEach((key, original) -> original.filter(_ -> present.containsKey(key))
                 .filter(_ -> api.isTagged(Objects.requireNonNull(present.get(key))))
                 .ifPresent(puts::add));
-        requireNoDependents(doomed);
+        requireNoDependents(doomed, written());
         write(doomed);
         grants.remove(takenOver);
+        restoration.finish();
     }
 
-    private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed) throws BackendException {
-        Set<String> changed = written();
+    /** Refuses the deletions that {@link #commit} would refuse in a change that also writes these objects. Writes nothing. */
+    void checkDeletions(List<ObjectKey> written) throws BackendException {
+        find(written);
+        Set<String> changed = places(written);
+        Set<String> seen = new HashSet<>(changed);
+        leaving(releases.keySet(), seen);
+        changed.addAll(places(releases.keySet().stream()
+                .filter(key ->
+                        context.ownership(key).filter(Deletions::hadTag).isPresent()) // it gets its original back
+                .toList()));
+        requireNoDependents(leaving(deletes, seen), changed);
+    }
+
+    private void find(List<ObjectKey> written) throws BackendException {
+        present.putAll(new Finder(api, context)
+                .find(Stream.of(written, deletes, releases.keySet())
+                        .flatMap(Collection::stream)
+                        .toList()));
+    }
+
+    /** @param changed where the objects of the writes are; gets the doomed ones */
+    private void requireNoDependents(NavigableMap<Kind, List<JsonNode>> doomed, Set<String> changed)
+            throws BackendException {
         doomed.forEach((kind, objects) -> objects.forEach(object -> changed.add(NetBoxApi.place(kind.path(), object))));
         for (var ofKind : doomed.entrySet()) {
             new Dependents(api, changed).requireNoneOfOthers(ofKind.getKey(), ofKind.getValue());
@@ -113,7 +147,7 @@ final class NetBoxBatch implements Batch {
     /** Tags are taken off last, so that a change that is refused before can be taken back. */
     private void write(NavigableMap<Kind, List<JsonNode>> doomed) throws BackendException {
         if (!puts.isEmpty()) {
-            createTag();
+            Tags.createIfMissing(api, message);
         }
         deleteAll(
                 Kind.CABLE,
@@ -126,8 +160,20 @@ final class NetBoxBatch implements Batch {
             deleteAll(ofKind.getKey(), ofKind.getValue());
         }
         for (var ofKind : released.entrySet()) {
+            restore(ofKind.getKey(), ofKind.getValue());
             untag(ofKind.getKey(), ofKind.getValue());
         }
+    }
+
+    private void restore(Kind kind, List<JsonNode> objects) throws BackendException {
+        List<Write> writes = new ArrayList<>();
+        for (JsonNode object : objects) {
+            ObjectNode earlier = restoration.ofReleased(kind, object);
+            if (!earlier.isEmpty()) {
+                writes.add(write(kind, object, body().setAll(earlier)));
+            }
+        }
+        api.write("PATCH", kind.path(), writes);
     }
 
     private boolean isOwn(Kind kind, JsonNode object) {
@@ -143,9 +189,9 @@ final class NetBoxBatch implements Batch {
         Kind kind = Kind.of(object.key());
         JsonNode there = present.get(object.key());
         if (there != null && !isOwn(kind, there) && !kind.mayBeForeign() && !isReturned(object)) {
-            throw new BackendRefusedException(
-                    "NetBox has " + name(object.key()) + " (" + kind.path() + NetBoxApi.id(there)
-                            + "/) without the tag " + api.tag() + ". Import it, or give it the tag there");
+            throw new BackendRefusedException("NetBox has " + name(object.key()) + " (" + kind.path()
+                    + NetBoxApi.id(there) + "/) without the tag " + api.tag()
+                    + ". Import it if it is as the configuration describes it, or give it the tag there");
         }
     }
 
@@ -192,19 +238,14 @@ final class NetBoxBatch implements Batch {
 
     /** Where the objects of the writes are. */
     private Set<String> written() {
-        Set<String> places = new HashSet<>();
-        puts.forEach(object -> Optional.ofNullable(present.get(object.key()))
-                .ifPresent(there ->
-                        places.add(NetBoxApi.place(Kind.of(object.key()).path(), there))));
-        return places;
+        return places(puts.stream().map(WantedObject::key).toList());
     }
 
-    private void createTag() throws BackendException {
-        if (api.list("extras/tags/", "slug", List.of(api.tag())).isEmpty()) {
-            ObjectNode tag =
-                    body().put("name", api.tag()).put("slug", api.tag()).put("description", "Written by Trimtab");
-            api.write("POST", "extras/tags/", List.of(new Write("the tag " + api.tag(), tag)));
-        }
+    private Set<String> places(List<ObjectKey> keys) {
+        Set<String> places = new HashSet<>();
+        keys.forEach(key -> Optional.ofNullable(present.get(key))
+                .ifPresent(there -> places.add(NetBoxApi.place(Kind.of(key).path(), there))));
+        return places;
     }
 
     private void vacate(Map<Kind, List<JsonNode>> doomed) throws BackendException {
@@ -232,6 +273,7 @@ final class NetBoxBatch implements Batch {
                 creations.add(new Write(name(object.key()), creation(kind, object)));
             }
         }
+        restoration.save();
         api.write("PATCH", kind.path(), updates);
         List<JsonNode> created = api.write("POST", kind.path(), creations);
         for (int i = 0; i < created.size(); i++) {
@@ -273,6 +315,11 @@ final class NetBoxBatch implements Batch {
         JsonNode before = accepted.get(object.key());
         ObjectNode wanted = before == null ? object.body() : Fields.changed(before, object.body());
         ObjectNode patch = Fields.differing(context.resolve(wanted), Fields.flat(kind, there));
+        if (!object.body().has(Fields.TAGGED)) { // an original has all fields
+            ObjectNode earlier = restoration.of(object, before, there);
+            earlier.fieldNames().forEachRemaining(patch::remove);
+            patch.setAll(Fields.differing(earlier, Fields.flat(kind, there).set("mode", Item.plain(there, "mode"))));
+        }
         addMode(patch, there);
         if (patch.path("rack").isNull()) {
             patch.put("face", "");
@@ -336,6 +383,7 @@ final class NetBoxBatch implements Batch {
     }
 
     private void deleteAll(Kind kind, List<JsonNode> objects) throws BackendException {
+        objects.forEach(object -> restoration.forget(kind, object));
         if (!kind.isShared()) {
             api.write(
                     "DELETE",
@@ -355,6 +403,7 @@ final class NetBoxBatch implements Batch {
                 "PATCH",
                 kind.path(),
                 objects.stream()
+                        .filter(object -> !taggedBefore.contains(NetBoxApi.place(kind.path(), object)))
                         .map(object -> write(kind, object, tagged(body(), "remove_tags")))
                         .toList());
     }

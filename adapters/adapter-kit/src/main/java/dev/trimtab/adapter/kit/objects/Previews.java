@@ -2,10 +2,12 @@ package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,10 +73,30 @@ final class Previews {
                     .filter(key -> key.endpoint().equals(endpoint))
                     .toList();
             text.append(client.preview(endpoint, puts, deletes).orElseGet(() -> names(puts, deletes, moves)));
+            if (!deletes.isEmpty()) {
+                List<ObjectKey> released = leaving.getOrDefault(true, List.of()).stream()
+                        .filter(key -> key.endpoint().equals(endpoint))
+                        .toList();
+                try {
+                    client.previewDeletions(endpoint, deletes, presentKeys(puts, moves), released);
+                } catch (BackendUnavailableException e) {
+                    text.append("the deletions are not checked: ")
+                            .append(e.reason())
+                            .append('\n');
+                }
+            }
         }
         leaving.getOrDefault(true, List.of())
                 .forEach(key -> text.append("release ").append(key).append('\n'));
         return text.toString();
+    }
+
+    private static List<ObjectKey> presentKeys(List<WantedObject> puts, Moves moves) {
+        Map<ObjectKey, ObjectKey> from = new HashMap<>();
+        moves.to().forEach((old, key) -> from.put(key, old));
+        return puts.stream()
+                .map(object -> from.getOrDefault(object.key(), object.key()))
+                .toList();
     }
 
     private boolean isReleased(ObjectKey key) {
