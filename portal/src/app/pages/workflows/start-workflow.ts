@@ -7,6 +7,7 @@ import { INSTANCES, Plan, WORKFLOWS, Workflows } from '../../api/workflows';
 import { formatPath } from '../../model/path';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
+import { EffectsNote } from '../../ui/effects-note';
 import { ProblemNote } from '../../ui/problem-note';
 import { Drawing } from './drawing';
 import { InputField } from './input-field';
@@ -15,7 +16,7 @@ import { defaults, Wanted } from './wanted';
 /** What a workflow does, and its start: after a look at what it would change. */
 @Component({
   selector: 'tt-start-workflow',
-  imports: [Drawing, EditsTable, InputField, ProblemNote, RouterLink],
+  imports: [Drawing, EditsTable, EffectsNote, InputField, ProblemNote, RouterLink],
   templateUrl: './start-workflow.html',
   styles: `
     .card, tt-problem { display: block; margin-top: 10px; }

@@ -1,5 +1,6 @@
 package dev.trimtab.cli.workflow;
 
+import dev.trimtab.cli.text.ChangeText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.cli.common.OutputOptions;
@@ -113,6 +114,7 @@ final class WorkflowsStartCommand implements Callable<Integer> {
                         + Plain.of(operation.path("path")) + " " + Plain.of(operation.path("value")));
             }
         }
+        ChangeText.effects(plan).forEach(line -> lines.add(line.text()));
         lines.add("it would be " + Plain.of(plan.path("status"))
                 + (plan.has("error") ? ": " + Plain.of(plan.at("/error/detail")) : ""));
         return lines;

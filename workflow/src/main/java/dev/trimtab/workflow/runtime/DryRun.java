@@ -51,7 +51,7 @@ final class DryRun {
         this.runner = runner;
     }
 
-    Workflows.Plan play(JsonNode input) {
+    Workflows.Plan play(JsonNode input, Principal asking) {
         State state = engine.start(input);
         for (int i = 0; i < EFFECTS_MAX && state.status() == State.Status.RUNNING; i++) {
             Effect effect = Objects.requireNonNull(state.pending()).effect();
@@ -64,7 +64,7 @@ final class DryRun {
                 state = engine.refuse(state, e.problem(), now);
             }
         }
-        return new Workflows.Plan(transactions, assumed, state);
+        return new Workflows.Plan(transactions, assumed, state, preview == null ? List.of() : parts.transactions().effects(asking, preview));
     }
 
     private Engine.Answer answer(Effect effect) throws ProblemException {

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.core.command.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.hash.Hashing;
@@ -76,8 +77,9 @@ public final class Workflows implements AutoCloseable {
      *
      * @param assumed what it would wait for, and was taken to happen
      * @param end where it would end
+     * @param effects what its transactions together would do that an undo cannot repair
      */
-    public record Plan(List<Planned> transactions, List<String> assumed, State end) {}
+    public record Plan(List<Planned> transactions, List<String> assumed, State end, List<DestructiveEffect> effects) {}
 
     public Workflows(WorkflowServices parts, Models models, Authorizer authorizer) {
         this.parts = parts;
@@ -339,7 +341,7 @@ public final class Workflows implements AutoCloseable {
         }
         var facts = new Engine.Facts("dry-run", parts.clock().instant(), principal.subject(), workflow.settings());
         var engine = new Engine(workflow.definition(), facts);
-        return new DryRun(parts, workflow, engine, principal.subject(), runner).play(input);
+        return new DryRun(parts, workflow, engine, principal.subject(), runner).play(input, principal);
     }
 
     /** Does the step again at which an instance has failed. */

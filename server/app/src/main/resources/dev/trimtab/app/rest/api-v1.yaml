@@ -3294,6 +3294,7 @@ components:
                     path: {type: string}
                     value: {$ref: '#/components/schemas/Value'}
         assumed: {type: array, items: {type: string}, description: What it would wait for and was taken to happen.}
+        effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What its transactions together would do that an undo cannot repair; left out where there is nothing.'}
     Transaction:
       type: object
       required: [transaction, time, principal, comment, targets]

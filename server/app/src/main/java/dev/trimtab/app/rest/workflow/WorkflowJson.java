@@ -1,5 +1,6 @@
 package dev.trimtab.app.rest.workflow;
 
+import dev.trimtab.app.rest.transaction.Changes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.rest.http.Json;
@@ -192,6 +193,7 @@ public final class WorkflowJson {
         }
         ArrayNode assumed = json.putArray("assumed");
         plan.assumed().forEach(assumed::add);
+        Changes.addEffects(plan.effects(), json);
         return json;
     }
 }
