@@ -37,7 +37,11 @@ class PublishedClassesTest {
                 Arguments.of("model-api", Release.FORMAT_3, TargetId.class),
                 Arguments.of("plugin-host", Release.FORMAT_3, PluginHost.class),
                 Arguments.of("adapter-kit", Release.FORMAT_3, AdapterServer.class),
-                Arguments.of("client", Release.FORMAT_3, Trimtab.class));
+                Arguments.of("client", Release.FORMAT_3, Trimtab.class),
+                Arguments.of("model-api", Release.FORMAT_4, TargetId.class),
+                Arguments.of("plugin-host", Release.FORMAT_4, PluginHost.class),
+                Arguments.of("adapter-kit", Release.FORMAT_4, AdapterServer.class),
+                Arguments.of("client", Release.FORMAT_4, Trimtab.class));
     }
 
     @ParameterizedTest(name = "{0}, {1}")

@@ -15,7 +15,8 @@ import java.util.zip.ZipInputStream;
 enum Release {
     FORMAT_1("4dc930ed"),
     FORMAT_2("e4900efb"),
-    FORMAT_3("9d522697");
+    FORMAT_3("9d522697"),
+    FORMAT_4("5da8ead9");
 
     static final Path HOME = Path.of(System.getProperty("trimtab.home"));
     /** Runs today's server. */

@@ -64,7 +64,11 @@ final class DryRun {
                 state = engine.refuse(state, e.problem(), now);
             }
         }
-        return new Workflows.Plan(transactions, assumed, state, preview == null ? List.of() : parts.transactions().effects(asking, preview));
+        return new Workflows.Plan(
+                transactions,
+                assumed,
+                state,
+                preview == null ? List.of() : parts.transactions().effects(asking, preview));
     }
 
     private Engine.Answer answer(Effect effect) throws ProblemException {

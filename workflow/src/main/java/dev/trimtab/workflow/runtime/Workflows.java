@@ -1,6 +1,5 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.command.DestructiveEffect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.hash.Hashing;
@@ -9,6 +8,7 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.LogConsumer;
 import dev.trimtab.core.controller.Periodic;

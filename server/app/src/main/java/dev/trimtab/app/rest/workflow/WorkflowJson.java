@@ -1,9 +1,9 @@
 package dev.trimtab.app.rest.workflow;
 
-import dev.trimtab.app.rest.transaction.Changes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.rest.http.Json;
+import dev.trimtab.app.rest.transaction.Changes;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.EventFilter;
 import dev.trimtab.workflow.Outline;
