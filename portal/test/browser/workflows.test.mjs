@@ -21,6 +21,8 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 
 describe('a workflow', () => {
   it('that comes with the server is added, tried, and started with a form', async () => {
+    // The site has a slice from this template, and a core takes each SST and SD once.
+    await portal.request('PUT', '/api/v1/targets/acme/data?path=/template[template-id=video-slice]/sd', '0A0B0C');
     const page = await portal.signedIn('workflows');
     await page.getByRole('button', { name: 'Add to changes: Slice from a template' }).click();
     await page.getByText('all rules hold').waitFor();
