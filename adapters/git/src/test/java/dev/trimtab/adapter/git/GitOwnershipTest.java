@@ -49,7 +49,7 @@ class GitOwnershipTest {
         /** A file at one of our paths that has more than we would write refuses the change, so their extras lie beside it. */
         @Override
         public void plant(int entry, boolean isMarked) {
-            origin.push("shop/shelf/s" + entry + ".yaml", "name: s" + entry + "\nnote: v0\n");
+            origin.push("shop/shelf/s" + entry + ".yaml", AdapterHeader.LINE + "name: s" + entry + "\nnote: v0\n");
             origin.push("shop/shelf/s" + entry + ".md", "their notes");
         }
 
