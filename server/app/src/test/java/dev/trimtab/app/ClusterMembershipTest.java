@@ -85,7 +85,7 @@ class ClusterMembershipTest {
         try (var cluster = new TestCluster(folder).create(1, Map.of())) {
             var join = new NodeCommand.Join(cluster.address(1).toString());
             new DataKeyFile(folder.resolve("other.key")).readOrMake();
-            cluster.start(2, Map.of("data-key", folder.resolve("other.key").toString()), 1);
+            cluster.start(2, Map.of("data-key", folder.resolve("other.key").toString()), ClusterSettings.VERSION);
             assertRefused(cluster, 2, join, "has another data key than the cluster");
 
             cluster.send(2, new NodeCommand.Init(false));
@@ -95,7 +95,7 @@ class ClusterMembershipTest {
                             cluster.folder(3),
                             Map.of("data-key", folder.resolve("data.key").toString()))
                     .close();
-            cluster.start(3, Map.of("cluster-join", cluster.address(1).toString()), 1);
+            cluster.start(3, Map.of("cluster-join", cluster.address(1).toString()), ClusterSettings.VERSION);
             assertRefused(cluster, 3, join, "has data of its own");
             assertRefused(cluster, 3, new NodeCommand.Init(false), "exists already");
             await().atMost(TestCluster.PATIENCE)
@@ -131,7 +131,7 @@ class ClusterMembershipTest {
             assertRefused(cluster, 2, new NodeCommand.Recover(), "which is a majority");
 
             cluster.send(2, new NodeCommand.Remove("n3"));
-            cluster.start(3, Map.of("cluster-join", cluster.address(1).toString()), 1);
+            cluster.start(3, Map.of("cluster-join", cluster.address(1).toString()), ClusterSettings.VERSION);
             await().atMost(TestCluster.PATIENCE).until(() -> cluster.describe(3).role() == Role.REMOVED);
             assertThat(cluster.rest(3, "GET", "/api/v1/ready", "").status()).isEqualTo(503);
 
@@ -170,10 +170,10 @@ class ClusterMembershipTest {
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> firstEntry(cluster, 1) > 50 && firstEntry(cluster, 2) > 50);
 
-            cluster.start(3, often, 1);
+            cluster.start(3, often, ClusterSettings.VERSION);
             cluster.awaitReady(3);
             cluster.stop(3);
-            cluster.start(3, often, 1);
+            cluster.start(3, often, ClusterSettings.VERSION);
             cluster.lead(3);
 
             assertThat(cluster.history(3))
