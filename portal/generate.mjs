@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import openapiTS, { astToString } from 'openapi-typescript';
 
-const document = load(readFileSync('../server/app/src/main/resources/dev/trimtab/app/rest/api-v1.yaml', 'utf8'));
+const document = load(readFileSync('../server/api/src/main/resources/dev/trimtab/api/rest/api-v1.yaml', 'utf8'));
 const shared = JSON.parse(readFileSync('../api-gen/src/main/resources/openapi/components.json', 'utf8'));
 delete document['x-responses']; // parts that the operations have taken in
 for (const [kind, parts] of Object.entries(shared)) document.components[kind] = { ...parts, ...document.components[kind] };

@@ -14,7 +14,7 @@
 set -uo pipefail
 
 GNMIC=0.45.0
-OPA=1.17.0        # the newest that conda-forge has; compiles the policy as well: with another version, server/app/src/main/rego/build.sh gives other bytes
+OPA=1.17.0        # the newest that conda-forge has; compiles the policy as well: with another version, server/api/src/main/rego/build.sh gives other bytes
 PYGNMI=0.8.15
 BUF=1.75.0
 REDOCLY=2.77.0    # needs Node 20.19 or 22.12

@@ -1,16 +1,16 @@
 package dev.trimtab.app;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.trimtab.app.cluster.ClusterException;
-import dev.trimtab.app.cluster.NodeClient;
-import dev.trimtab.app.cluster.NodeCommand;
-import dev.trimtab.app.cluster.status.ClusterStatus;
-import dev.trimtab.app.cluster.status.StatusText;
-import dev.trimtab.app.start.ClusterSettings;
-import dev.trimtab.app.start.ClusterTls;
-import dev.trimtab.app.start.NodeAddress;
+import dev.trimtab.api.cluster.ClusterException;
+import dev.trimtab.api.cluster.NodeClient;
+import dev.trimtab.api.cluster.NodeCommand;
+import dev.trimtab.api.cluster.status.ClusterStatus;
+import dev.trimtab.api.cluster.status.StatusText;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.app.start.StartException;
+import dev.trimtab.core.start.StartException;
+import dev.trimtab.store.node.ClusterSettings;
+import dev.trimtab.store.node.ClusterTls;
+import dev.trimtab.store.node.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.trimtab.app;
 
-import dev.trimtab.app.oidc.OpenIdConnect;
-import dev.trimtab.app.policy.PolicyAuthorizer;
+import dev.trimtab.api.oidc.OpenIdConnect;
+import dev.trimtab.api.policy.PolicyAuthorizer;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.app.start.StartException;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.start.StartException;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;

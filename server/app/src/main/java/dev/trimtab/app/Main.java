@@ -1,9 +1,9 @@
 package dev.trimtab.app;
 
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.app.start.StartException;
-import dev.trimtab.app.version.Versions;
+import dev.trimtab.core.start.StartException;
 import dev.trimtab.core.store.Breakdown;
+import dev.trimtab.store.version.Versions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,15 @@
 package dev.trimtab.app;
 
-import dev.trimtab.app.cluster.LocalNode;
-import dev.trimtab.app.cluster.NodeServices;
-import dev.trimtab.app.cluster.Routing;
-import dev.trimtab.app.raft.MemberStore;
-import dev.trimtab.app.raft.RaftMember;
-import dev.trimtab.app.start.NodeAddress;
+import dev.trimtab.api.cluster.LocalNode;
+import dev.trimtab.api.cluster.NodeServices;
+import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.start.Parts;
+import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.raft.MemberStore;
+import dev.trimtab.store.raft.RaftMember;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

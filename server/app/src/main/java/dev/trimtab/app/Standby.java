@@ -1,9 +1,7 @@
 package dev.trimtab.app;
 
-import dev.trimtab.app.audit.AuditLog;
-import dev.trimtab.app.audit.OwnTerms;
-import dev.trimtab.app.plugin.ModelPlugins;
-import dev.trimtab.app.raft.RaftConfigStore;
+import dev.trimtab.api.audit.AuditLog;
+import dev.trimtab.api.audit.OwnTerms;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
@@ -14,11 +12,14 @@ import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.retention.Retention;
 import dev.trimtab.core.southbound.RecentSnapshots;
 import dev.trimtab.core.southbound.Southbound;
+import dev.trimtab.core.start.Parts;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.plugins.ModelPlugins;
+import dev.trimtab.store.raft.RaftConfigStore;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.trimtab.app;
 
-import dev.trimtab.app.identity.Format1Users;
-import dev.trimtab.app.raft.Format1Migration;
+import dev.trimtab.api.identity.Format1Users;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.app.start.StartException;
 import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.start.StartException;
+import dev.trimtab.store.raft.Format1Migration;
 import java.io.IOException;
 import java.util.function.Consumer;
 

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.app.start.StartException;
+import dev.trimtab.core.start.StartException;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.store.tls.TestCertificate;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;

@@ -3,11 +3,12 @@ package dev.trimtab.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.app.cluster.NodeCommand;
-import dev.trimtab.app.start.PemTls;
+import dev.trimtab.api.cluster.NodeCommand;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.store.tls.PemTls;
+import dev.trimtab.store.tls.TestCertificate;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.RunningServer.Answer;
 import dev.trimtab.pluginhost.PluginHost;
+import dev.trimtab.store.tls.TestCertificate;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.api.oidc.TestProvider;
 import dev.trimtab.app.RunningServer.Answer;
-import dev.trimtab.app.oidc.TestProvider;
 import io.grpc.Status.Code;
 import java.time.Instant;
 import java.util.Date;

@@ -1,8 +1,6 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.app.policy.PolicyAuthorizer;
-import dev.trimtab.app.raft.RaftConfigStore;
-import dev.trimtab.app.raft.RaftSettings;
+import dev.trimtab.api.policy.PolicyAuthorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.Command;
@@ -26,6 +24,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.store.raft.RaftConfigStore;
+import dev.trimtab.store.raft.RaftSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.app.policy.PolicyAuthorizer;
+import dev.trimtab.api.policy.PolicyAuthorizer;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;

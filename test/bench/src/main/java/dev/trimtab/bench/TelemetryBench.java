@@ -1,7 +1,7 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.app.telemetry.Instruments;
-import dev.trimtab.app.telemetry.TelemetrySettings;
+import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.api.instruments.TelemetrySettings;
 import dev.trimtab.client.Change;
 import dev.trimtab.client.Outcome;
 import dev.trimtab.client.TlsFiles;

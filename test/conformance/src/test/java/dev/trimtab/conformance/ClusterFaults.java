@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.app.cluster.status.NodeStatus;
+import dev.trimtab.api.cluster.status.NodeStatus;
 import dev.trimtab.fixtures.server.LocalCluster;
 import java.io.IOException;
 import java.net.URI;

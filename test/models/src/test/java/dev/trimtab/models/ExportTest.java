@@ -2,13 +2,6 @@ package dev.trimtab.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.app.gitops.files.FileText;
-import dev.trimtab.app.gitops.files.LiveFiles;
-import dev.trimtab.app.gitops.files.Merge;
-import dev.trimtab.app.gitops.files.Operations;
-import dev.trimtab.app.gitops.files.SealingKeys;
-import dev.trimtab.app.gitops.files.TargetFiles;
-import dev.trimtab.app.gitops.files.TargetFolder;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -22,6 +15,13 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.CanonicalTree;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.feature.gitops.files.FileText;
+import dev.trimtab.feature.gitops.files.LiveFiles;
+import dev.trimtab.feature.gitops.files.Merge;
+import dev.trimtab.feature.gitops.files.Operations;
+import dev.trimtab.feature.gitops.files.SealingKeys;
+import dev.trimtab.feature.gitops.files.TargetFiles;
+import dev.trimtab.feature.gitops.files.TargetFolder;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;

@@ -10,6 +10,7 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.feature.ci.JenkinsBuild;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Engine;
 import dev.trimtab.workflow.Problem;

@@ -1,6 +1,7 @@
 package dev.trimtab.app.start;
 
 import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.start.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

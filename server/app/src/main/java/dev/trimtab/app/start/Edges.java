@@ -1,11 +1,10 @@
 package dev.trimtab.app.start;
 
-import dev.trimtab.app.audit.AuditLog;
-import dev.trimtab.app.cluster.status.ClusterStatus;
-import dev.trimtab.app.gitops.GitOps;
-import dev.trimtab.app.identity.Identities;
-import dev.trimtab.app.oidc.SignIns;
-import dev.trimtab.app.telemetry.Telemetry;
+import dev.trimtab.api.audit.AuditLog;
+import dev.trimtab.api.cluster.status.ClusterStatus;
+import dev.trimtab.api.identity.Identities;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.oidc.SignIns;
 import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
@@ -19,6 +18,8 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.feature.gitops.GitOps;
+import dev.trimtab.feature.telemetry.Telemetry;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Optional;
 import java.util.function.Supplier;

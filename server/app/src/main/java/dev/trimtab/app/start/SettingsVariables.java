@@ -1,6 +1,6 @@
 package dev.trimtab.app.start;
 
-import dev.trimtab.app.adapter.AdapterConfig;
+import dev.trimtab.southbound.adapter.AdapterConfig;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

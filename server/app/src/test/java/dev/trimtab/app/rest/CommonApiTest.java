@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.app.rest.model.CommonApi;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.api.rest.model.CommonApi;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.nio.file.Path;

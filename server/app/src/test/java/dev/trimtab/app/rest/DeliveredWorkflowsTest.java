@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.app.identity.Account;
-import dev.trimtab.app.rest.RestFixture.Answer;
+import dev.trimtab.api.identity.Account;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.api.rest.RestFixture.Answer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.app.rest.RestFixture.Answer;
-import dev.trimtab.app.rest.http.Json;
-import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.rest.BadTokens;
+import dev.trimtab.api.rest.RawHttp;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.engine.failure.FailureException;

@@ -3,6 +3,8 @@ package dev.trimtab.app.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.trimtab.api.rest.http.Proxies;
+import dev.trimtab.core.start.StartException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

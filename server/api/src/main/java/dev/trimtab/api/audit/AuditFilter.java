@@ -1,0 +1,96 @@
+package dev.trimtab.api.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.audit.AuditEvent;
+import dev.trimtab.core.audit.AuditQuery;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
+
+/**
+ * A search that each node of a cluster runs on its own files, in the form in which it is sent there.
+ *
+ * <p>Each node numbers its own events, so a cluster orders them by their time, and pages by microseconds since 1970.
+ *
+ * @param action as {@link AuditEvent#word} has it; empty for any, as are {@code user}, {@code outcome} and {@code text}
+ * @param since as {@link Instant#toString} has it, like {@code until}
+ */
+public record AuditFilter(
+        int limit, String user, String action, String outcome, String text, String since, String until) {
+    /** One node's newest events, in no order. */
+    public record Found(List<JsonNode> events) {
+        public Found {
+            events = List.copyOf(events);
+        }
+
+        public AuditMerge.Part of(String node) {
+            return new AuditMerge.Part(node, true, events);
+        }
+    }
+
+    /** Finds one event more than the page has, which tells whether there is a next one. */
+    public static AuditFilter of(AuditQuery query) {
+        Instant before = Instant.EPOCH.plus(query.before(), ChronoUnit.MICROS);
+        return new AuditFilter(
+                query.limit() + 1,
+                query.user(),
+                query.action().map(AuditEvent::word).orElse(""),
+                query.outcome().map(AuditEvent::word).orElse(""),
+                query.text(),
+                query.since().toString(),
+                (before.isBefore(query.until()) ? before : query.until()).toString());
+    }
+
+    /** Searches the files of a folder, until the older ones can have nothing newer than what was found. */
+    public Found search(Path folder) throws IOException {
+        var search = new AuditSearch(query());
+        var newest = new PriorityQueue<JsonNode>(Comparator.comparing(AuditMerge::time));
+        for (Path file : Files.isDirectory(folder) ? AuditFiles.newestFirst(folder) : List.<Path>of()) {
+            try {
+                Instant oldest = newest.size() < limit ? search.query().since() : AuditMerge.time(newest.element());
+                if (Files.getLastModifiedTime(file).toInstant().plusSeconds(1).isBefore(oldest)) {
+                    break;
+                }
+                search.forEachMatch(file, event -> {
+                    newest.add(event);
+                    if (newest.size() > limit) {
+                        newest.remove();
+                    }
+                });
+            } catch (NoSuchFileException _) {
+                // It has just been deleted for its age.
+            }
+        }
+        return new Found(List.copyOf(newest));
+    }
+
+    private AuditQuery query() {
+        return new AuditQuery(
+                Long.MAX_VALUE,
+                limit,
+                user,
+                named(AuditEvent.Action.values(), action),
+                named(AuditEvent.Outcome.values(), outcome),
+                text,
+                Instant.parse(since),
+                Instant.parse(until));
+    }
+
+    private static <E extends Enum<E>> Optional<E> named(E[] known, String word) {
+        Optional<E> found = Stream.of(known)
+                .filter(one -> AuditEvent.word(one).equals(word))
+                .findFirst();
+        if (found.isEmpty() && !word.isEmpty()) {
+            throw new IllegalArgumentException("this node does not know '" + word + "'");
+        }
+        return found;
+    }
+}

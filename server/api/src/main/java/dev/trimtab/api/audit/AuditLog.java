@@ -1,0 +1,282 @@
+package dev.trimtab.api.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.audit.Audit;
+import dev.trimtab.core.audit.AuditEvent;
+import dev.trimtab.core.audit.AuditQuery;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.history.History;
+import dev.trimtab.core.history.RecoveredEvent;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes events to disk, and finds them again. Thread-safe.
+ *
+ * <p>Whoever records an event only puts it into a queue, which is written ten times a second, without waiting for the disk. If too many
+ * wait, the one who adds another waits until all are written. What a kill takes of the queue is made good from the transactions, see {@link #follow}; what an
+ * administrator does is no transaction, and is written at once.
+ */
+public final class AuditLog implements Audit, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int WAITING_MAX = 50_000;
+
+    /** How long a transaction may be without an event: its caller may have got no outcome. */
+    private static final Duration COMPLETED_EVERY = Duration.ofMinutes(1);
+
+    private static final Duration SUMMARY_EVERY = Duration.ofMinutes(10);
+    private static final int RECOVERED_AT_ONCE = 1000;
+
+    private final java.nio.file.Path folder;
+    private final AuditFiles files;
+    private final RefusalBudget refusals;
+    private final Authorizer authorizer;
+    private final InstantSource clock;
+    private final Queue<Noted> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger count = new AtomicInteger();
+    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("trimtab-audit").factory());
+
+    private @Nullable ConfigStore store;
+    private volatile @Nullable Function<AuditQuery, Page> ofCluster;
+    private OwnTerms own = OwnTerms.ALL;
+
+    /** Null until it is read, and after a write has failed. */
+    private @Nullable Coverage coverage;
+
+    /** The newest transaction when the audit log was last completed. */
+    private long due;
+
+    private volatile long firstNeeded = 1;
+
+    private record Noted(Instant time, AuditEvent event) {}
+
+    /**
+     * Some events, the newest first, each as it was written.
+     *
+     * @param next the {@code before} of the next page; empty on the last
+     * @param unreachable the nodes of a cluster whose events are missing
+     */
+    public record Page(List<JsonNode> events, OptionalLong next, List<String> unreachable) {
+        Page(List<JsonNode> events, OptionalLong next) {
+            this(events, next, List.of());
+        }
+    }
+
+    private AuditLog(java.nio.file.Path folder, AuditSettings settings, Authorizer authorizer, InstantSource clock)
+            throws IOException {
+        this.folder = folder;
+        this.files = AuditFiles.open(folder, settings, clock);
+        this.refusals = new RefusalBudget(settings.refusalBytesADay());
+        this.authorizer = authorizer;
+        this.clock = clock;
+    }
+
+    /** Goes on with the record in a folder, which is made if there is none. */
+    public static AuditLog open(
+            java.nio.file.Path folder, AuditSettings settings, Authorizer authorizer, InstantSource clock)
+            throws IOException {
+        var audit = new AuditLog(folder, settings, authorizer, clock);
+        audit.every(PAUSE, audit::write);
+        return audit;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
+    private void every(Duration pause, Runnable work) {
+        writer.scheduleWithFixedDelay(work, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Adds an event for each transaction that has none. Called once, before anything is committed. */
+    public void follow(ConfigStore transactions) {
+        follow(transactions, OwnTerms.ALL);
+    }
+
+    /** The same for the transactions that this node has committed. */
+    public synchronized void follow(ConfigStore transactions, OwnTerms terms) {
+        own = terms;
+        store = transactions;
+        due = transactions.lastIndex();
+        try {
+            complete();
+        } catch (RuntimeException e) { // the server starts all the same, and the controller retries
+            log.atError().setCause(e).log("the audit log cannot be completed from the transactions");
+        }
+    }
+
+    /** Makes {@link #page} search the audit logs of all nodes of a cluster. */
+    public void searchAllNodesWith(Function<AuditQuery, Page> search) {
+        ofCluster = search;
+    }
+
+    /** The periodic work, to be started after {@link #follow}. */
+    public List<Controller> controllers() {
+        return List.of(
+                Periodic.onEveryNode("audit-recovery", COMPLETED_EVERY, this::complete),
+                Periodic.onEveryNode("audit-summary", SUMMARY_EVERY, this::writeAll));
+    }
+
+    /** The hold on retention: the oldest transaction whose event may not be on the disk. */
+    public long firstNeeded() {
+        return firstNeeded;
+    }
+
+    /** Adds an event for each transaction that was committed before the last call and has none. */
+    synchronized void complete() {
+        write();
+        ConfigStore transactions = Objects.requireNonNull(store);
+        try {
+            Coverage known =
+                    coverage != null ? coverage : Coverage.read(folder, files.newestFirst(), transactions.lastIndex());
+            coverage = known;
+            while (known.firstMissing() <= due) {
+                recover(transactions.read(known.firstMissing(), RECOVERED_AT_ONCE), known);
+            }
+            known.save(files);
+            firstNeeded = known.firstMissing();
+            due = transactions.lastIndex();
+        } catch (IOException e) {
+            coverage = null;
+            throw new UncheckedIOException("the audit log cannot be completed from the transactions", e);
+        } catch (RuntimeException e) {
+            coverage = null;
+            throw e;
+        }
+    }
+
+    private void recover(List<CommittedTransaction> transactions, Coverage known) throws IOException {
+        known.skipTo(transactions.getFirst().index()); // those before it are no longer kept
+        for (CommittedTransaction committed : transactions) {
+            if (committed.index() != known.firstMissing() || committed.index() > due) {
+                continue;
+            }
+            if (own.test(committed)) {
+                AuditLine line = files.add(History.time(committed), RecoveredEvent.of(committed), true);
+                known.add(committed.index(), line.number());
+            } else {
+                known.skipTo(committed.index() + 1);
+            }
+        }
+        files.flush();
+    }
+
+    /** Adds one event to the record of a server that does not run. */
+    public static void append(java.nio.file.Path folder, AuditSettings settings, AuditEvent event) throws IOException {
+        InstantSource clock = InstantSource.system();
+        try (AuditFiles files = AuditFiles.open(folder, settings, clock)) {
+            files.add(clock.instant(), event, false);
+            files.flush();
+        }
+    }
+
+    @Override
+    public void record(AuditEvent event) {
+        waiting.add(new Noted(clock.instant(), event));
+        boolean isUrgent = event.action() == AuditEvent.Action.ADMINISTER && event.outcome() == AuditEvent.Outcome.DONE;
+        if (count.incrementAndGet() > WAITING_MAX || isUrgent) {
+            awaitWriter();
+        }
+    }
+
+    /** Not on the caller's thread: an interrupt of it would close the file for good. */
+    private void awaitWriter() {
+        try {
+            CompletableFuture.runAsync(this::write, writer).join();
+        } catch (RejectedExecutionException _) {
+            // The audit log is closed.
+        }
+    }
+
+    /** An event that cannot be written is lost, and its number is missing: the server goes on. */
+    private synchronized void write() {
+        try {
+            for (Noted next = waiting.poll(); next != null; next = waiting.poll()) {
+                count.decrementAndGet();
+                add(next.time(), next.event());
+            }
+            files.flush();
+        } catch (IOException | RuntimeException e) {
+            coverage = null;
+            log.atError().setCause(e).log("events are missing in the audit record");
+        }
+    }
+
+    private void add(Instant time, AuditEvent event) {
+        if (!RefusalBudget.isRefusal(event)) {
+            AuditLine line = files.add(time, event, false);
+            if (coverage != null) {
+                coverage.add(event.transaction(), line.number());
+            }
+        } else if (refusals.admits(time, event)) {
+            refusals.written(event, files.add(time, event, false));
+        }
+    }
+
+    /** Writes what waits, and tells of the refusals that were only counted. */
+    private synchronized void writeAll() {
+        write();
+        refusals.summary().ifPresent(summary -> files.add(clock.instant(), summary, false));
+        write();
+    }
+
+    /**
+     * The events that a query asks for.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Denied} for all but auditors and administrators
+     */
+    public Page page(Principal principal, AuditQuery query) {
+        if (!authorizer.decide(principal, Action.AUDIT, TargetId.SYSTEM).allows(Path.ROOT)) {
+            record(new AuditEvent(principal, AuditEvent.Action.READ, "audit record", AuditEvent.Outcome.DENIED));
+            throw new Failure.Denied(principal.subject() + " may not read the audit record").asException();
+        }
+        writeAll();
+        Function<AuditQuery, Page> allNodes = ofCluster;
+        if (allNodes != null) {
+            return allNodes.apply(query);
+        }
+        try {
+            return new AuditSearch(query).page(files.newestFirst());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the audit record cannot be read", e);
+        }
+    }
+
+    /** Writes what waits. */
+    @Override
+    public synchronized void close() throws IOException {
+        writer.shutdown();
+        writeAll();
+        try (files) {
+            if (coverage != null) {
+                coverage.save(files);
+            }
+        }
+    }
+}

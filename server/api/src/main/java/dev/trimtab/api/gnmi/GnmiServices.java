@@ -1,0 +1,34 @@
+package dev.trimtab.api.gnmi;
+
+import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.app.start.Edges;
+import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.southbound.Southbound;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.transaction.TransactionService;
+
+/** The services that the gNMI edge asks. */
+record GnmiServices(
+        Models models,
+        ReadService reads,
+        PastService past,
+        TransactionService transactions,
+        Southbound southbound,
+        RequestMemory memory,
+        Supervisor supervisor,
+        Instruments instruments) {
+    static GnmiServices of(Edges core) {
+        return new GnmiServices(
+                core.models(),
+                core.reads(),
+                core.past(),
+                core.transactions(),
+                core.southbound(),
+                core.memory(),
+                core.supervisor(),
+                core.telemetry().instruments());
+    }
+}

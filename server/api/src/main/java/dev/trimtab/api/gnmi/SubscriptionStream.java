@@ -1,0 +1,155 @@
+package dev.trimtab.api.gnmi;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.Change;
+import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.engine.failure.Failure;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Answers one subscription, on one thread of its own, until it is complete or the thread is interrupted.
+ *
+ * <p>The changes come from the feed, which never waits for a stream; one that falls behind further than the feed reaches back is ended.
+ */
+final class SubscriptionStream {
+    /** After which a stream without news looks whether its target is still there for it. */
+    private static final Duration IDLE = Duration.ofSeconds(1);
+
+    private final ReadService reads;
+    private final SubscriptionPlan plan;
+    private final InstantSource clock;
+    private final PastValues past;
+    private final WatchedTargets targets;
+    private final ValueSender sender;
+    private final ReportedChanges reported;
+    private final List<Sampler> samplers = new ArrayList<>();
+
+    SubscriptionStream(
+            SubscribeCall.Services services, Supplier<Principal> principal, SubscriptionPlan plan, Outbox outbox) {
+        this.reads = services.reads();
+        this.plan = plan;
+        this.clock = services.clock();
+        this.targets = new WatchedTargets(services, principal, plan);
+        this.reported = new ReportedChanges(services.reads());
+        this.sender = new ValueSender(plan, outbox, services.deltas(), services.clock());
+        this.past = new PastValues(services, plan, targets, sender);
+    }
+
+    /** The present values, then the sync response; ONCE is this, and POLL is this for each poll. */
+    void sendPresent() throws InterruptedException {
+        past.awaitStart();
+        send(plan.start() instanceof SubscriptionStart.Now ? targets.views() : targets.begin());
+    }
+
+    private void send(List<VisibleTarget> views) throws InterruptedException {
+        if (!(plan.start() instanceof SubscriptionStart.Now)) {
+            past.send(views.getFirst());
+            return;
+        }
+        if (!plan.updatesOnly()) {
+            for (VisibleTarget view : views) {
+                sender.present(view, !targets.isSingle());
+            }
+        }
+        sender.sync(views);
+    }
+
+    /** STREAM: the present values, the sync response, then changes and samples; without end, but for a range of the history. */
+    void follow() throws InterruptedException {
+        past.awaitStart();
+        List<VisibleTarget> present = targets.begin();
+        send(present);
+        if (!plan.start().isHistory()) {
+            present.forEach(target -> reported.sent(target.view()));
+        }
+        startSamplers();
+        long sequence = targets.since();
+        while (clock.instant().isBefore(plan.start().end())
+                || sequence < reads.feed().last()) {
+            switch (reads.feed().after(sequence, untilDue())) {
+                case ChangeFeed.Batch.Changes(List<Change> changes) -> {
+                    sequence = changes.isEmpty() ? sequence : changes.getLast().sequence();
+                    targets.recheck();
+                    for (Change change : changes) {
+                        if (!change.time().isBefore(plan.start().end())) {
+                            return;
+                        }
+                        send(change);
+                    }
+                }
+                case ChangeFeed.Batch.Lagged() ->
+                    throw new Failure.Throttled(
+                                    "the client reads more slowly than the configuration changes; subscribe again",
+                                    Duration.ofSeconds(1))
+                            .asException();
+                case ChangeFeed.Batch.Closed() ->
+                    throw new Failure.Unavailable("the server", Duration.ofSeconds(1)).asException();
+            }
+            sendReported();
+            sample();
+        }
+    }
+
+    private void sendReported() throws InterruptedException {
+        for (Change change : reported.next()) {
+            Optional<WatchedTarget> target = targets.watched(change.target());
+            if (target.isPresent()) {
+                sender.change(target.get(), change, samplers);
+            }
+        }
+    }
+
+    private void send(Change change) throws InterruptedException {
+        Optional<VisibleTarget> joined = targets.joins(change);
+        if (joined.isPresent()) {
+            sender.present(joined.get(), true);
+            reported.sent(joined.get().view());
+            return;
+        }
+        Optional<WatchedTarget> target = targets.of(change);
+        if (target.isPresent()
+                && (change.tree() == Change.Tree.INTENDED || !plan.start().isHistory())) {
+            sender.change(target.get(), change, samplers);
+        }
+    }
+
+    private void startSamplers() {
+        long now = System.nanoTime();
+        for (int i = 0; i < plan.paths().size(); i++) {
+            if (!plan.paths().get(i).interval().isZero()) {
+                samplers.add(new Sampler(i, plan.paths().get(i), now));
+            }
+        }
+    }
+
+    private Duration untilDue() {
+        long now = System.nanoTime();
+        long nanos = (reported.areExpected() ? ReportedChanges.PACE : IDLE).toNanos();
+        for (Sampler sampler : samplers) {
+            nanos = Math.min(nanos, Math.max(0, sampler.until(now)));
+        }
+        return Duration.ofNanos(nanos);
+    }
+
+    private void sample() throws InterruptedException {
+        for (Sampler sampler : samplers) {
+            if (sampler.until(System.nanoTime()) > 0) {
+                continue;
+            }
+            if (!sampler.begin(System.nanoTime())) {
+                sender.changed(sampler, targets);
+                continue;
+            }
+            for (VisibleTarget view : targets.views()) {
+                sender.sample(view, sampler.index(), !targets.isSingle());
+            }
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.trimtab.api.instruments;
+
+import dev.trimtab.api.metrics.Metrics;
+import dev.trimtab.api.metrics.MetricsPort;
+import dev.trimtab.api.metrics.StoreMetrics;
+import dev.trimtab.api.trace.Tracing;
+import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
+import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
+import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics, traces and log format of a process. They are made once, before the services, and outlast them. */
+public final class Instruments implements AutoCloseable {
+    private final Metrics metrics = new Metrics();
+    private final Tracing tracing;
+    private @Nullable MetricsPort port;
+
+    /** Counts and traces only; see {@link #serve}. */
+    public Instruments(TelemetrySettings settings) {
+        this.tracing = new Tracing(settings.otlp(), settings.tracedPercent());
+        if (settings.hasJsonLog()) {
+            JsonLog.install(tracing.timelines());
+        }
+    }
+
+    /**
+     * Adds the metrics of the JVM and of the data folder, and opens the port for metrics if there is one.
+     *
+     * @throws io.javalin.util.JavalinException if it cannot listen
+     */
+    public void serve(TelemetrySettings settings, Path data) {
+        PrometheusRegistry registry = metrics.registry();
+        JvmMemoryMetrics.builder().register(registry);
+        JvmGarbageCollectorMetrics.builder().register(registry);
+        JvmThreadsMetrics.builder().register(registry);
+        JvmBufferPoolMetrics.builder().register(registry);
+        JvmRuntimeInfoMetric.builder().register(registry);
+        ProcessMetrics.builder().register(registry);
+        var _ = metrics.add(new StoreMetrics(data));
+        if (settings.metricsPort() > 0) {
+            port = new MetricsPort(settings.metricsAddress(), settings.metricsPort(), metrics);
+        }
+    }
+
+    public Metrics metrics() {
+        return metrics;
+    }
+
+    public Tracing tracing() {
+        return tracing;
+    }
+
+    @Override
+    public void close() {
+        if (port != null) {
+            port.close();
+        }
+        tracing.close();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.trimtab.api.memory;
+
+import java.time.Duration;
+import java.util.function.LongPredicate;
+
+/**
+ * Bounds the memory that the bodies of all requests hold together, over REST and gNMI. Thread-safe. See ADR 40.
+ *
+ * <p>The memory of a request is estimated before it is parsed: from its bytes, and from its values, each of which becomes several objects
+ * on its way to the log.
+ */
+public final class RequestMemory {
+    /** When a request that found no room should be sent again. */
+    public static final Duration RETRY = Duration.ofSeconds(2);
+
+    /** For each byte: the body, the strings in it, the edits and the entry of the log. */
+    private static final int BYTE_COST = 6;
+    /** For each value of JSON: its nodes in the tree of JSON and in that of the configuration. */
+    private static final int VALUE_COST = 200;
+    /** An object may be an entry of a list, with a path and an edit of its own. One with two leaves was measured at 1,300 bytes. */
+    private static final int VALUES_PER_OBJECT = 4;
+    /** For each field of a Protobuf message. */
+    private static final int FIELD_COST = 80;
+    /** Requests up to this cost may use the last eighth, so that large ones do not keep them out. */
+    private static final long SMALL = 256 << 10;
+
+    private final long capacity;
+    private final long largeCapacity;
+    private final LongPredicate isFree;
+    private long used;
+
+    /** @param isFree whether the heap has room for so many bytes beside what is stored on it; may block */
+    public RequestMemory(long capacity, LongPredicate isFree) {
+        this.isFree = isFree;
+        this.capacity = capacity;
+        this.largeCapacity = capacity - capacity / 8;
+    }
+
+    /** Half of the heap. The rest is for the configurations, for answers and for expressions. */
+    public static RequestMemory ofHeap() {
+        return new RequestMemory(Runtime.getRuntime().maxMemory() / 2, new FreeHeap());
+    }
+
+    /** A request gets no memory. */
+    public static final class ExhaustedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final boolean tooLarge;
+
+        private ExhaustedException(String message, boolean tooLarge) {
+            super(message, null, false, false);
+            this.tooLarge = tooLarge;
+        }
+
+        /** Whether it would get none even if it were the only one. */
+        public boolean isTooLarge() {
+            return tooLarge;
+        }
+    }
+
+    /** Holds nothing yet; has to be closed. */
+    public Lease lease() {
+        return new Lease();
+    }
+
+    /** Counts the values in a piece of JSON from above: each follows a comma or a bracket. */
+    public static long values(byte[] json, int from, int to) {
+        long values = 0;
+        for (int i = from; i < to; i++) {
+            values += json[i] == '{' ? VALUES_PER_OBJECT : json[i] == ',' || json[i] == '[' ? 1 : 0;
+        }
+        return values;
+    }
+
+    /** The memory of one request. Methods that add to it throw {@link ExhaustedException}, and then it holds nothing. */
+    public final class Lease implements AutoCloseable {
+        private long held;
+
+        private Lease() {}
+
+        /** Refuses a request at once whose announced length is too much. */
+        public void expectBytes(long bytes) {
+            if (bytes > largeCapacity / BYTE_COST) {
+                throw tooLarge();
+            }
+        }
+
+        public void addBytes(long bytes) {
+            add(bytes * BYTE_COST);
+        }
+
+        public void addValues(long values) {
+            add(values * VALUE_COST);
+        }
+
+        public void addFields(long fields) {
+            add(fields * FIELD_COST);
+        }
+
+        /** To be called before the request is parsed: refuses a large one if the configurations have filled the heap. */
+        public void requireFreeHeap() {
+            long wanted;
+            synchronized (RequestMemory.this) {
+                wanted = held > SMALL ? used : 0;
+            }
+            if (wanted > 0 && !isFree.test(wanted)) {
+                close();
+                throw new ExhaustedException(
+                        "the heap is too full for this request; send it again later or in smaller parts, delete"
+                                + " configuration, or give the server a larger heap",
+                        false);
+            }
+        }
+
+        private void add(long cost) {
+            synchronized (RequestMemory.this) {
+                long wanted = held + cost;
+                if (used + cost > (wanted <= Math.min(SMALL, largeCapacity) ? capacity : largeCapacity)) {
+                    close();
+                    throw wanted > largeCapacity
+                            ? tooLarge()
+                            : new ExhaustedException(
+                                    "other requests hold the memory that this one needs; send it again later", false);
+                }
+                held = wanted;
+                used += cost;
+            }
+        }
+
+        private ExhaustedException tooLarge() {
+            return new ExhaustedException(
+                    "the request needs more than the " + (largeCapacity >> 20)
+                            + " MB of memory that the server has for one; split it, or give the server a larger heap",
+                    true);
+        }
+
+        /** Gives everything back; the lease can be used again. */
+        @Override
+        public void close() {
+            synchronized (RequestMemory.this) {
+                used -= held;
+                held = 0;
+            }
+        }
+    }
+}

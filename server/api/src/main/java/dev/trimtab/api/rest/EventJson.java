@@ -1,0 +1,107 @@
+package dev.trimtab.api.rest;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.node.SystemState;
+import dev.trimtab.api.rest.target.TargetResource;
+import dev.trimtab.api.rest.transaction.ChangeSetJson;
+import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.api.rest.workflow.WorkflowJson;
+import dev.trimtab.core.event.Event;
+import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.workflow.runtime.InstanceNews;
+import java.util.Locale;
+import java.util.OptionalLong;
+
+/** Events as server-sent events have them: a name, JSON, and for what has a place in the log an id to go on from. */
+final class EventJson {
+    private final TransactionJson transactions;
+
+    EventJson(TransactionJson transactions) {
+        this.transactions = transactions;
+    }
+
+    static String name(Event event) {
+        return switch (event) {
+            case Event.Committed _ -> "transaction";
+            case Event.Missed _ -> "missed";
+            case Event.Answered _ -> "answer";
+            case Event.TargetChanged _ -> "target";
+            case Event.TargetGone _ -> "target-gone";
+            case Event.Reported _ -> "reported";
+            case Event.ModelChanged _ -> "model";
+            case Event.ModelGone _ -> "model-gone";
+            case Event.ChangeSetChanged _ -> "change-set";
+            case Event.ChangeSetGone _ -> "change-set-gone";
+            case Event.Ready _ -> "ready";
+        };
+    }
+
+    static String name(InstanceNews.News news) {
+        return switch (news) {
+            case InstanceNews.News.Changed _ -> "workflow-instance";
+            case InstanceNews.News.Gone _ -> "workflow-instance-gone";
+        };
+    }
+
+    static ObjectNode data(InstanceNews.News news) {
+        return switch (news) {
+            case InstanceNews.News.Changed(var instance) -> WorkflowJson.summary(instance);
+            case InstanceNews.News.Gone(String id) -> Json.object().put("id", id);
+        };
+    }
+
+    /** The transaction that a client knows then; empty for what has no place in the log. */
+    static OptionalLong position(Event event) {
+        return switch (event) {
+            case Event.Committed(var entry) ->
+                OptionalLong.of(entry.transaction().index());
+            case Event.Missed(long transaction) -> OptionalLong.of(transaction);
+            case Event.Ready(long transaction) -> OptionalLong.of(transaction);
+            default -> OptionalLong.empty();
+        };
+    }
+
+    ObjectNode data(Event event) {
+        return switch (event) {
+            case Event.Committed(var entry) -> transactions.entry(entry, false);
+            case Event.Missed(long transaction) -> Json.object().put("transaction", transaction);
+            case Event.Answered(var result) -> answer(result);
+            case Event.TargetChanged(var target, var state) -> {
+                ObjectNode json = TargetResource.json(target);
+                SystemState.add(state, json);
+                yield json;
+            }
+            case Event.TargetGone(var target) -> Json.object().put("name", target.value());
+            case Event.Reported(var target, var time, var edits, boolean more) -> {
+                ObjectNode json = Json.object().put("name", target.value()).put("time", time.toString());
+                json.set("edits", TransactionJson.edits(edits));
+                yield json.put("more", more);
+            }
+            case Event.ModelChanged(var model, var state) -> {
+                ObjectNode json = model(model.id()).put("title", model.title());
+                SystemState.add(state, json);
+                yield json;
+            }
+            case Event.ModelGone(var model) -> model(model);
+            case Event.ChangeSetChanged(var set) -> ChangeSetJson.summary(set);
+            case Event.ChangeSetGone(String id) -> Json.object().put("id", id);
+            case Event.Ready(long transaction) -> Json.object().put("transaction", transaction);
+        };
+    }
+
+    private static ObjectNode answer(TargetResult result) {
+        ObjectNode json = Json.object()
+                .put("transaction", result.index())
+                .put("target", result.target().value())
+                .put("revision", result.revision().value())
+                .put("time", result.time().toString())
+                .put("status", result.status().name().toLowerCase(Locale.ROOT));
+        return result.message().isEmpty() ? json : json.put("reason", result.message());
+    }
+
+    private static ObjectNode model(ModelId id) {
+        return Json.object().put("name", id.name()).put("version", id.version());
+    }
+}

@@ -1,0 +1,109 @@
+package dev.trimtab.api.rest;
+
+import dev.trimtab.api.rest.http.ClientPresence;
+import dev.trimtab.api.rest.http.EventStream;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.event.Event;
+import dev.trimtab.core.event.EventReader;
+import dev.trimtab.core.event.Events;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.workflow.runtime.InstanceNews;
+import dev.trimtab.workflow.runtime.Workflows;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What happens, as server-sent events: {@code /api/v1/events}. */
+final class EventResource {
+    private static final Logger log = LoggerFactory.getLogger(EventResource.class);
+    /** How soon the end of a token or of a client is noticed. */
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final Events events;
+    private final Workflows workflows;
+    private final SessionResource session;
+    private final EventJson json;
+    private final Duration heartbeat;
+
+    EventResource(Events events, Workflows workflows, SessionResource session, EventJson json, Duration heartbeat) {
+        this.events = events;
+        this.workflows = workflows;
+        this.session = session;
+        this.json = json;
+        this.heartbeat = heartbeat;
+    }
+
+    /** Answers until the client leaves or may see nothing any more. */
+    void get(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        OptionalLong last = last(ctx);
+        if (ctx.method().equals(HandlerType.HEAD)) {
+            ctx.contentType(EventStream.TYPE);
+            return;
+        }
+        try (EventReader reader = events.open(principal, last)) {
+            follow(ctx, principal, reader);
+        }
+    }
+
+    private static OptionalLong last(Context ctx) {
+        String id = ctx.header("Last-Event-ID");
+        if (id == null || id.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        if (!id.matches("\\d{1,18}")) {
+            throw Json.malformed("Last-Event-ID is '" + id + "', not the number of a transaction");
+        }
+        return OptionalLong.of(Long.parseLong(id));
+    }
+
+    /** Nothing may be thrown from here on: it would be written into the stream. */
+    private void follow(Context ctx, Principal principal, EventReader reader) {
+        var client = ClientPresence.of(ctx);
+        InstanceNews instances = workflows.news(principal);
+        try {
+            EventStream stream = EventStream.begin(ctx);
+            long sent = System.nanoTime();
+            while (!client.hasEnded()) {
+                List<Event> news = reader.next(LOOK);
+                if (!session.isStill(ctx, principal)) {
+                    return;
+                }
+                List<InstanceNews.News> steps = instances.next();
+                if (!news.isEmpty() || !steps.isEmpty() || System.nanoTime() - sent > heartbeat.toNanos()) {
+                    steps.forEach(step -> stream.add(EventJson.name(step), EventJson.data(step)));
+                    send(news, reader.position(), stream);
+                    sent = System.nanoTime();
+                }
+            }
+        } catch (IOException e) {
+            log.atDebug().setCause(e).log("a reader of events has left");
+        } catch (FailureException e) {
+            log.atDebug().addKeyValue("reason", e.failure().message()).log("a stream of events ends");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            log.atError().setCause(e).log("a stream of events failed");
+        }
+    }
+
+    private void send(List<Event> news, long position, EventStream stream) throws IOException {
+        for (Event event : news) {
+            EventJson.position(event).ifPresent(stream::position);
+            stream.add(EventJson.name(event), json.data(event));
+        }
+        if (news.isEmpty()) {
+            stream.heartbeat(position);
+        }
+        stream.flush();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.trimtab.api.rest;
+
+import dev.trimtab.api.rest.http.HttpsCertificate;
+import dev.trimtab.api.rest.http.RestSettings;
+import java.util.EnumSet;
+import java.util.Optional;
+import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.http.UriCompliance.Violation;
+import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+
+/** How Jetty listens for REST, on a single node and on a node of a cluster. */
+final class RestConnectors {
+    private RestConnectors() {}
+
+    /**
+     * Lets percent-encoded slashes, dots and the like through, which are part of keys here. Jetty refuses them because whoever
+     * decodes twice is misled; here the URL is split first and decoded once, see {@link dev.trimtab.api.rest.http.Urls}.
+     */
+    static HttpConfiguration configure(HttpConfiguration http) {
+        http.setSendServerVersion(false);
+        http.setUriCompliance(UriCompliance.from(EnumSet.of(
+                Violation.AMBIGUOUS_PATH_SEPARATOR,
+                Violation.AMBIGUOUS_PATH_ENCODING,
+                Violation.AMBIGUOUS_PATH_SEGMENT,
+                Violation.AMBIGUOUS_PATH_PARAMETER,
+                Violation.AMBIGUOUS_EMPTY_SEGMENT,
+                Violation.SUSPICIOUS_PATH_CHARACTERS)));
+        return http;
+    }
+
+    /** The public port: HTTP/1.1, and with a certificate also HTTP/2. */
+    static ServerConnector forClients(
+            Server server, HttpConfiguration http, RestSettings settings, Optional<HttpsCertificate> certificate) {
+        certificate.ifPresent(_ -> http.addCustomizer(new SecureRequestCustomizer(false)));
+        ServerConnector connector = certificate
+                .map(tls -> new ServerConnector(
+                        server,
+                        tls.jetty(),
+                        new ALPNServerConnectionFactory(),
+                        new HTTP2ServerConnectionFactory(http),
+                        new HttpConnectionFactory(http)))
+                .orElseGet(() -> new ServerConnector(server, new HttpConnectionFactory(http)));
+        connector.setHost(settings.host());
+        connector.setPort(settings.port());
+        return connector;
+    }
+}

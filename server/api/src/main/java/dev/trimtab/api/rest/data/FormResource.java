@@ -1,0 +1,57 @@
+package dev.trimtab.api.rest.data;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.RestServices;
+import dev.trimtab.api.rest.node.Configurations;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.api.rest.transaction.TransactionRequest;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.pick.InapplicableNodes;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.model.TargetId;
+import io.javalin.http.Context;
+import java.util.List;
+
+/**
+ * What a form needs to know of values that are typed and not stored anywhere yet: {@code /api/v1/targets/{target}/conditions}, and POST of
+ * {@code .../pick-list}. The body has them as operations; nothing is changed.
+ */
+public final class FormResource {
+    private final ChangeSets changeSets;
+    private final TransactionService transactions;
+    private final PickResource picks;
+
+    public FormResource(RestServices services, PickResource picks) {
+        this.changeSets = services.changeSets();
+        this.transactions = services.transactions();
+        this.picks = picks;
+    }
+
+    public void conditions(Context ctx, Principal principal) {
+        Query query = Query.of(ctx, Configurations.OF_ALL, "path");
+        ObjectNode body = Json.object();
+        InapplicableNodes.below(tried(ctx, query, principal), query.path("path"))
+                .forEach(body.putArray("inapplicable")::add);
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+    }
+
+    public void pickList(Context ctx, Principal principal) {
+        Query query = PickResource.query(ctx);
+        picks.answer(ctx, query, principal, tried(ctx, query, principal));
+    }
+
+    private VisibleTarget tried(Context ctx, Query query, Principal principal) {
+        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        List<Operation> operations = TransactionRequest.operations(ctx.bodyAsBytes(), transactions::checkCount);
+        return changeSets
+                .tryOut(principal, query.text("change-set"), operations, target)
+                .orElseThrow(() -> Targets.notFound(target));
+    }
+}

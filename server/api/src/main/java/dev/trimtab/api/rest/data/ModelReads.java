@@ -1,0 +1,175 @@
+package dev.trimtab.api.rest.data;
+
+import dev.trimtab.api.rest.http.ClientLeftException;
+import dev.trimtab.api.rest.http.EntityTag;
+import dev.trimtab.api.rest.http.Fingerprints;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.http.TagList;
+import dev.trimtab.api.rest.node.Configurations;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.api.rest.node.ResourcePath;
+import dev.trimtab.apigen.Resource;
+import dev.trimtab.apigen.Verb;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.list.Fields;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.feature.gitops.GitOps;
+import dev.trimtab.feature.gitops.settings.Owner;
+import dev.trimtab.feature.roc.AetherNumbers;
+import dev.trimtab.model.Path;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** GET and HEAD of the resources of models. */
+public final class ModelReads {
+    private static final Set<String> PARAMETERS = Set.of("depth", "content", "defaults", "fields");
+    private static final int DEPTH_MAX = 65_535;
+    private static final byte[] NO_ENTRIES = "[]".getBytes(StandardCharsets.US_ASCII);
+
+    private final Configurations configurations;
+    private final ListPages pages;
+    private final NodeUrls urls;
+    private final Fingerprints fingerprints;
+    private final GitOps gitOps;
+
+    public ModelReads(
+            Configurations configurations, ListPages pages, NodeUrls urls, Fingerprints fingerprints, GitOps gitOps) {
+        this.gitOps = gitOps;
+        this.fingerprints = fingerprints;
+        this.configurations = configurations;
+        this.pages = pages;
+        this.urls = urls;
+    }
+
+    public void get(Context ctx, Principal principal) {
+        Query query = urls.query(ctx, Configurations.OF_ONE, PARAMETERS, ListPages.PARAMETERS);
+        Media media = Media.accepted(ctx);
+        ModelRequest request = ModelRequest.of(
+                ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
+        Content content = content(query);
+        boolean defaults = query.truth("defaults", true);
+        int depth = (int) query.number("depth", 0, DEPTH_MAX, 0);
+        var options = new JsonWriter.Options(media.strict(), defaults, content, depth).withAnnotations();
+        Optional<Match> match = pages.page(ctx, query, request, match(request, options), options);
+        VisibleTarget visible = fields(query, request);
+
+        String tag = match.map(found ->
+                        EntityTag.of(request.visible(), found.instance(), fingerprints, visible, found, options))
+                .orElseGet(() -> EntityTag.ofTarget(visible, options));
+        ctx.header("Vary", "Accept, Accept-Encoding, Authorization, Cookie, Origin")
+                .header("Cache-Control", "private, no-cache");
+        if (request.instance().schema().config()) {
+            List<Owner> owners = gitOps.authority(visible.view().snapshot().target())
+                    .owners(request.instance().path());
+            ctx.header("Trimtab-Authority", owners.stream().map(Owner::text).collect(Collectors.joining(", ")));
+        }
+        boolean isKnown = false;
+        if (!Configurations.isDraft(query)) {
+            if (TagList.of(ctx, TagList.IF_MATCH)
+                    .filter(tags -> !tags.matches(tag))
+                    .isPresent()) {
+                throw TagList.failed(request.path() + " has no tag that If-Match names");
+            }
+            ctx.header("ETag", tag)
+                    .header("Trimtab-Revision", Long.toString(visible.revision().value()));
+            isKnown = TagList.of(ctx, TagList.IF_NONE_MATCH)
+                    .filter(tags -> tags.matches(tag))
+                    .isPresent();
+        }
+        if (isKnown) {
+            ctx.status(304);
+        } else {
+            ctx.contentType(media.type());
+            write(match, visible, options, ctx);
+        }
+    }
+
+    private static VisibleTarget fields(Query query, ModelRequest request) {
+        String fields = query.text("fields");
+        if (fields == null) {
+            return request.visible();
+        }
+        Instance node = request.instance();
+        return Fields.parse(node, fields).of(request.visible(), node);
+    }
+
+    /** Says what can be done to the resource, to OPTIONS and to methods that no resource of a model has. */
+    public void options(Context ctx, Principal principal) {
+        ResourcePath place = ModelRequest.of(
+                        ctx,
+                        urls,
+                        Verb.GET,
+                        configurations.versions(),
+                        target -> configurations.present(principal, target))
+                .place();
+        ResourceRoutes.allow(ctx, place.allowed());
+    }
+
+    /** A target may be large, so its text is sent while it is made. */
+    private static void write(Optional<Match> match, VisibleTarget visible, JsonWriter.Options options, Context ctx) {
+        if (match.isEmpty()) {
+            ctx.result(NO_ENTRIES);
+            return;
+        }
+        try {
+            if (NodeUrls.isOfRoc(ctx) && !options.strict()) {
+                new AetherNumbers(visible.model().id())
+                        .toRoc(match.get().instance().schema(), visible.json(match.get(), options), ctx.outputStream());
+            } else {
+                visible.json(match.get(), options, ctx.outputStream());
+            }
+        } catch (IOException e) {
+            throw new ClientLeftException(e);
+        }
+    }
+
+    private static Content content(Query query) {
+        String text = query.text("content");
+        return switch (text == null ? "all" : text) {
+            case "all" -> Content.ALL;
+            case "config" -> Content.CONFIG;
+            case "state" -> Content.STATE;
+            default -> throw Json.malformed("content is '" + text + "', not config, state or all");
+        };
+    }
+
+    /** What is read; empty for a list that could have entries and has none. */
+    private static Optional<Match> match(ModelRequest request, JsonWriter.Options options) {
+        VisibleTarget visible = request.visible();
+        List<Match> matches = visible.find(request.path(), options.content(), options.defaults());
+        if (!matches.isEmpty()) {
+            return Optional.of(matches.getFirst());
+        }
+        if (request.place().kind() == Resource.Kind.LIST && entryAboveExists(request, options)) {
+            return Optional.empty();
+        }
+        throw new Failure.NotFound(request.path() + " does not exist").asException();
+    }
+
+    /** A list without entries is there when the entry it belongs to is, or when it belongs to the target itself. */
+    private static boolean entryAboveExists(ModelRequest request, JsonWriter.Options options) {
+        Path above = request.path().parent();
+        while (!above.isRoot() && above.elements().getLast().keys().isEmpty()) {
+            above = above.parent();
+        }
+        return request.visible().visibility().visible(request.path())
+                && (above.isRoot()
+                        || !request.visible()
+                                .find(above, options.content(), false)
+                                .isEmpty());
+    }
+}

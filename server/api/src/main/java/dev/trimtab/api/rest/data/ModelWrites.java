@@ -1,0 +1,184 @@
+package dev.trimtab.api.rest.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.api.rest.http.TagList;
+import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.api.rest.node.Configurations;
+import dev.trimtab.api.rest.node.ListEntries;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.apigen.Resource;
+import dev.trimtab.apigen.Verb;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.feature.roc.AetherBodies;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import dev.trimtab.model.Violation;
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** PUT, POST, PATCH and DELETE of the resources of models: each becomes the operations of one command. */
+public final class ModelWrites {
+    private static final String ANYTHING = "*";
+    private static final Set<String> PATCH_PARAMETERS = WriteOptions.parametersAnd("create");
+
+    private final Configurations configurations;
+    private final NodeUrls urls;
+    private final Conditions conditions;
+    private final Changes changes;
+    private final RestSettings settings;
+
+    public ModelWrites(
+            Configurations configurations,
+            NodeUrls urls,
+            Conditions conditions,
+            Changes changes,
+            RestSettings settings) {
+        this.configurations = configurations;
+        this.urls = urls;
+        this.conditions = conditions;
+        this.changes = changes;
+        this.settings = settings;
+    }
+
+    /** Makes the node what the body says; with {@code If-None-Match: *} only if it does not exist. */
+    public void put(Context ctx, Principal principal) {
+        ModelRequest request = request(ctx, principal, Verb.PUT);
+        Value value = body(ctx, request);
+        Operation operation = ANYTHING.equals(ctx.header("If-None-Match"))
+                ? new Operation.Create(request.target(), request.path(), value)
+                : new Operation.Replace(request.target(), request.path(), value);
+        change(ctx, principal, request, List.of(operation), Created.IF_NEW);
+    }
+
+    /** On a list creates an entry, which must not exist; elsewhere creates the node or merges the body into it. */
+    public void post(Context ctx, Principal principal) {
+        ModelRequest request = request(ctx, principal, Verb.POST);
+        Operation operation = request.place().kind() == Resource.Kind.LIST
+                ? new Operation.Create(request.target(), newEntry(ctx, request), body(ctx, request))
+                : new Operation.Update(request.target(), request.path(), body(ctx, request));
+        change(ctx, principal, request, List.of(operation), Created.ALWAYS);
+    }
+
+    /** Merges the body into the node; the list entries that the URL names must exist, unless the query has {@code create}. */
+    public void patch(Context ctx, Principal principal) {
+        ModelRequest request = request(ctx, principal, Verb.PATCH);
+        Query query = urls.query(ctx, PATCH_PARAMETERS);
+        boolean strict = Media.ofBody(ctx).strict();
+        List<Operation> operations = new ArrayList<>();
+        if (!query.truth("create", false)) {
+            request.place().entry().ifPresent(entry -> operations.add(new Operation.Require(request.target(), entry)));
+        }
+        operations.addAll(
+                MergePatch.operations(request.target(), request.place(), AetherBodies.of(ctx, request), strict));
+        change(ctx, principal, request, operations, Created.NEVER, WriteOptions.of(ctx, query, settings));
+    }
+
+    public void delete(Context ctx, Principal principal) {
+        ModelRequest request = request(ctx, principal, Verb.DELETE);
+        WriteOptions options = options(ctx);
+        if (!request.path().isRoot() && !changes.isKeyUsed(principal, options)) {
+            request.visible().require(request.path(), Content.CONFIG);
+        }
+        Operation operation = new Operation.Delete(request.target(), request.path());
+        change(ctx, principal, request, List.of(operation), Created.NEVER, options);
+    }
+
+    private ModelRequest request(Context ctx, Principal principal, Verb verb) {
+        return ModelRequest.of(
+                ctx, urls, verb, configurations.versions(), target -> configurations.present(principal, target));
+    }
+
+    private WriteOptions options(Context ctx) {
+        return WriteOptions.of(ctx, urls.query(ctx, WriteOptions.PARAMETERS), settings);
+    }
+
+    private static Value body(Context ctx, ModelRequest request) {
+        return new Value.Json(AetherBodies.of(ctx, request), Media.ofBody(ctx).strict());
+    }
+
+    /** The path of the entry in the body, whose keys say where it goes. */
+    private static Path newEntry(Context ctx, ModelRequest request) {
+        JsonNode entry = Json.read(ctx.bodyAsBytes());
+        return ListEntries.path(request.path(), request.place().node(), entry)
+                .map(path -> PathResolver.canonical(request.visible().model(), path))
+                .map(request.visible().view().snapshot()::canonical)
+                .orElseThrow(() -> {
+                    String keys = String.join(", ", request.place().node().keys());
+                    var missing = new Violation(
+                            request.path(), "key", null, "the body is no object with the key: " + keys, null);
+                    return new Failure.Invalid(request.target(), List.of(missing)).asException();
+                });
+    }
+
+    /** When a change is answered with 201. */
+    private enum Created {
+        NEVER,
+        IF_NEW,
+        /** As the users of Aether's API expect of every POST. */
+        ALWAYS
+    }
+
+    private void change(
+            Context ctx, Principal principal, ModelRequest request, List<Operation> operations, Created created) {
+        change(ctx, principal, request, operations, created, options(ctx));
+    }
+
+    private void change(
+            Context ctx,
+            Principal principal,
+            ModelRequest request,
+            List<Operation> operations,
+            Created created,
+            WriteOptions options) {
+        CommitResult result = conditions.commit(ctx, principal, request, operations, options);
+        Path path = operations.getLast().path();
+        TargetChange change = result.targets().get(request.target());
+        boolean isNew = switch (created) {
+            case NEVER -> false;
+            case ALWAYS -> true;
+            case IF_NEW ->
+                request.isOtherVersion()
+                        ? change != null
+                                && request.visible()
+                                        .find(path, Content.CONFIG, false)
+                                        .isEmpty()
+                        : isNew(change, path);
+        };
+        if (isNew && !options.dryRun()) {
+            ctx.header("Location", request.url(path));
+        }
+        if (change != null && !options.dryRun() && !request.isOtherVersion()) {
+            Path tagged = isNew ? path : request.path();
+            conditions
+                    .tag(principal, request.target(), change, tagged)
+                    .filter(tag -> !tag.equals(ctx.header(TagList.IF_NONE_MATCH))) // Javalin would answer with 304
+                    .ifPresent(tag -> ctx.header("ETag", tag));
+        }
+        changes.answer(ctx, principal, result, options, isNew && !options.dryRun() ? 201 : 200);
+    }
+
+    /** Whether nothing stood at {@code path} before. */
+    public static boolean isNew(@Nullable TargetChange change, Path path) {
+        return change != null
+                && change.edits().stream()
+                        .anyMatch(edit -> edit instanceof Edit.Put put
+                                && put.before() == null
+                                && put.path().contains(path));
+    }
+}

@@ -1,0 +1,5 @@
+/** Reads and writes the nodes of targets. */
+@NullMarked
+package dev.trimtab.api.rest.data;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package dev.trimtab.api.rest.http;
+
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import io.javalin.http.Context;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A request's query, of which every parameter is known, used once and well-formed. */
+public final class Query {
+    private final Map<String, List<String>> parameters;
+
+    private Query(Map<String, List<String>> parameters) {
+        this.parameters = parameters;
+    }
+
+    /**
+     * Reads a request's query.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} for a parameter that is not {@code allowed}
+     */
+    public static Query of(Context ctx, Set<String> allowed) {
+        Map<String, List<String>> parameters = ctx.queryParamMap();
+        parameters.forEach((name, values) -> {
+            if (!allowed.contains(name)) {
+                throw Json.malformed("query parameter '" + name + "' is unknown here; known are " + allowed);
+            }
+            if (values.size() > 1) {
+                throw Json.malformed("query parameter '" + name + "' is given " + values.size() + " times");
+            }
+        });
+        return new Query(parameters);
+    }
+
+    /** The same where {@code further} parameters are known too. */
+    public static Query of(Context ctx, Set<String> allowed, String... further) {
+        Set<String> all = new HashSet<>(allowed);
+        Collections.addAll(all, further);
+        return of(ctx, all);
+    }
+
+    public @Nullable String text(String name) {
+        List<String> values = parameters.get(name);
+        return values == null ? null : values.getFirst();
+    }
+
+    /** A path in text form; the parameter must be there. */
+    public Path path(String name) {
+        String text = text(name);
+        if (text == null) {
+            throw Json.malformed(
+                    "query parameter '" + name + "' is missing: a path such as /site[site-id=a]/slice[slice-id=b]/sst");
+        }
+        return path(name, text);
+    }
+
+    /** The value {@code text} of the parameter {@code name} as a path. */
+    public static Path path(String name, String text) {
+        try {
+            return Path.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw Json.malformed("query parameter '" + name + "' is no path: " + e.getMessage());
+        }
+    }
+
+    /** The parameter alone, without a value, counts as true. */
+    public boolean truth(String name, boolean fallback) {
+        String text = text(name);
+        if (text == null) {
+            return fallback;
+        }
+        return switch (text) {
+            case "true", "" -> true;
+            case "false" -> false;
+            default -> throw Json.malformed("query parameter '" + name + "' is '" + text + "', not true or false");
+        };
+    }
+
+    public long number(String name, long min, long max, long fallback) {
+        String text = text(name);
+        if (text == null) {
+            return fallback;
+        }
+        try {
+            long number = Long.parseLong(text);
+            if (number >= min && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException _) {
+            // Told below, with the bounds.
+        }
+        throw Json.malformed("query parameter '" + name + "' is '" + text + "', not " + min + " to " + max);
+    }
+
+    /** The revision of a target; empty where the parameter is not given. */
+    public Optional<Revision> revision(String name) {
+        return text(name) == null ? Optional.empty() : Optional.of(new Revision(number(name, 0, Long.MAX_VALUE, 0)));
+    }
+
+    /** A point in time as RFC 3339 writes it. */
+    public Instant time(String name, Instant fallback) {
+        String text = text(name);
+        try {
+            return text == null ? fallback : OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeParseException _) {
+            throw Json.malformed(
+                    "query parameter '" + name + "' is '" + text + "', not a time such as 2026-11-21T10:00:00Z");
+        }
+    }
+}

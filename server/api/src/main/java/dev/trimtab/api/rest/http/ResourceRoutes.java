@@ -1,0 +1,90 @@
+package dev.trimtab.api.rest.http;
+
+import static io.javalin.http.HandlerType.DELETE;
+import static io.javalin.http.HandlerType.GET;
+import static io.javalin.http.HandlerType.HEAD;
+import static io.javalin.http.HandlerType.OPTIONS;
+import static io.javalin.http.HandlerType.PATCH;
+import static io.javalin.http.HandlerType.POST;
+import static io.javalin.http.HandlerType.PUT;
+
+import dev.trimtab.engine.failure.Failure;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Adds resources to the server. Each answers every method itself: otherwise a method that it lacks would be taken for one of a model's
+ * resource, since the URL {@code /{model}/{version}/{target}} fits nearly all others.
+ */
+public final class ResourceRoutes {
+    /** The attribute of a request that has its method and the path of its resource, as it was added. */
+    public static final String ROUTE = "trimtab.route";
+
+    private static final List<HandlerType> METHODS = List.of(GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS);
+    /** Those that no resource has are refused by each with what it has. */
+    private static final List<HandlerType> KNOWN =
+            HandlerType.values().stream().filter(HandlerType::isHttpMethod).toList();
+
+    private final RoutesConfig routes;
+    private final Map<String, Set<HandlerType>> known;
+
+    /** @param known is filled with the path of each resource and its methods, without those that all have */
+    public ResourceRoutes(RoutesConfig routes, Map<String, Set<HandlerType>> known) {
+        this.routes = routes;
+        this.known = known;
+        routes.before(ResourceRoutes::requireMethod);
+    }
+
+    private static void requireMethod(Context ctx) {
+        if (!KNOWN.contains(ctx.method())) {
+            throw new Failure.Unsupported("the server does not know the method " + ctx.method()).asException();
+        }
+    }
+
+    public void get(String path, Handler handler) {
+        add(path, Map.of(GET, handler));
+    }
+
+    public void post(String path, Handler handler) {
+        add(path, Map.of(POST, handler));
+    }
+
+    /** A resource with its methods; HEAD comes with GET. A handler of OPTIONS answers all methods that are missing. */
+    public void add(String path, Map<HandlerType, Handler> handlers) {
+        known.put(path, handlers.keySet());
+        String allowed = allowed(method -> handlers.containsKey(HandlerType.findOrCreate(method)));
+        Handler others = handlers.getOrDefault(OPTIONS, ctx -> allow(ctx, allowed));
+        for (HandlerType method : KNOWN) {
+            Handler handler = handlers.getOrDefault(method.equals(HEAD) ? GET : method, others);
+            String route = handlers.containsKey(method) ? method.name() + " " + path : "other";
+            routes.addHttpHandler(method, path, ctx -> {
+                ctx.attribute(ROUTE, route);
+                handler.handle(ctx);
+            });
+        }
+    }
+
+    /** The value of the header Allow, given which of GET, POST, PUT, PATCH and DELETE there are. */
+    public static String allowed(Predicate<String> known) {
+        return METHODS.stream()
+                .filter(method -> method.equals(OPTIONS) || known.test((method.equals(HEAD) ? GET : method).name()))
+                .map(HandlerType::name)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Says what a resource allows: as the answer to OPTIONS, otherwise as a refusal. */
+    public static void allow(Context ctx, String allowed) {
+        ctx.header("Allow", allowed);
+        if (!ctx.method().equals(OPTIONS)) {
+            throw ProblemException.ofStatus(405, ctx.path() + " does not know " + ctx.method());
+        }
+        ctx.status(204);
+    }
+}

@@ -1,0 +1,124 @@
+package dev.trimtab.api.rest.http;
+
+import dev.trimtab.core.command.Confirmation;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a change is to be made, as its headers and its query say.
+ *
+ * @param patience how long to wait for the backends; empty for not at all
+ * @param requestsApproval whether a change that needs a second person becomes a request for approval
+ * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
+ * @param confirmation null unless the change is undone if nobody confirms it in time
+ * @param abandoned whether the client has left, so that nobody waits for the answer
+ */
+public record WriteOptions(
+        String comment,
+        String idempotencyKey,
+        boolean dryRun,
+        boolean requestsApproval,
+        Optional<Duration> patience,
+        boolean undoIfRefused,
+        @Nullable Confirmation confirmation,
+        BooleanSupplier abandoned) {
+    public static final String CONFIRM_WITHIN = "confirm-within";
+    public static final Set<String> PARAMETERS = Set.of("dry-run", "comment", "undo-if-refused", CONFIRM_WITHIN);
+
+    /** The parameters of every change, and those of one kind of change. */
+    public static Set<String> parametersAnd(String... others) {
+        return Stream.concat(PARAMETERS.stream(), Stream.of(others)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public static WriteOptions of(Context ctx, RestSettings settings) {
+        return of(ctx, Query.of(ctx, PARAMETERS), settings);
+    }
+
+    /**
+     * Reads a request's options.
+     *
+     * @param query may have parameters of its own besides
+     */
+    public static WriteOptions of(Context ctx, Query query, RestSettings settings) {
+        String comment = query.text("comment");
+        boolean undoes = query.truth("undo-if-refused", false);
+        Optional<Duration> patience = wait(header(ctx, "Prefer"), settings);
+        return new WriteOptions(
+                comment == null ? header(ctx, "Trimtab-Comment") : comment,
+                header(ctx, "Idempotency-Key"),
+                query.truth("dry-run", false),
+                preferences(header(ctx, "Prefer")).anyMatch("request-approval"::equalsIgnoreCase),
+                undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
+                undoes,
+                confirmWithin(query)
+                        .map(within -> new Confirmation(newId(), within))
+                        .orElse(null),
+                ClientPresence.of(ctx)::hasEnded);
+    }
+
+    /** The time that a commit is to wait for its confirmation. */
+    public static Optional<Duration> confirmWithin(Query query) {
+        return query.text(CONFIRM_WITHIN) == null
+                ? Optional.empty()
+                : Optional.of(
+                        Duration.ofSeconds(query.number(CONFIRM_WITHIN, 1, Confirmation.WITHIN_MAX.toSeconds(), 0)));
+    }
+
+    /** Short enough to type. It grants nothing. */
+    private static String newId() {
+        return UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    private static String header(Context ctx, String name) {
+        String value = ctx.header(name);
+        return value == null ? "" : value;
+    }
+
+    private static Stream<String> preferences(String prefer) {
+        return Stream.of(prefer.split("[,;]", -1)).map(String::strip);
+    }
+
+    /** RFC 7240: a preference that is not understood is left alone. */
+    private static Optional<Duration> wait(String prefer, RestSettings settings) {
+        for (String preference : preferences(prefer).toList()) {
+            String[] parts = preference.split("=", 2);
+            if (parts[0].strip().equalsIgnoreCase("wait")) {
+                String seconds = parts.length == 2 ? parts[1].replace("\"", "").strip() : "";
+                Duration wait = seconds.matches("\\d{1,9}")
+                        ? Duration.ofSeconds(Long.parseLong(seconds))
+                        : settings.waitDefault();
+                return Optional.of(wait.compareTo(settings.waitMax()) > 0 ? settings.waitMax() : wait);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public WriteOptions forDryRun() {
+        return new WriteOptions(
+                comment, idempotencyKey, true, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
+    }
+
+    public WriteOptions waiting(Duration duration) {
+        return new WriteOptions(
+                comment,
+                idempotencyKey,
+                dryRun,
+                requestsApproval,
+                Optional.of(duration),
+                undoIfRefused,
+                confirmation,
+                abandoned);
+    }
+
+    public WriteOptions commented(String text) {
+        return new WriteOptions(
+                text, idempotencyKey, dryRun, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
+    }
+}

@@ -1,0 +1,164 @@
+package dev.trimtab.api.rest.identity;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.identity.Authenticator;
+import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.api.oidc.SignIns;
+import dev.trimtab.api.rest.http.Body;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.core.authz.Origin;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import io.javalin.http.Context;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signing in through the identity provider: {@code /api/v1/oidc/...}. The server is the provider's client; browsers and the command line only
+ * get a session of the server.
+ */
+public final class ProviderResource {
+    private static final String CALLBACK = "/api/v1/oidc/callback";
+    private static final String LOGIN_PAGE = "/portal/login";
+    /** Ties a sign-in to the browser that began it. */
+    private static final String COOKIE = "trimtab-sign-in";
+
+    /** A longer one would not fit in the cookie, of which browsers keep 4,096 characters. */
+    private static final int PAGE_CHARACTERS_MAX = 2000;
+    /** How long a browser keeps the cookie of a session, whose end the provider decides. */
+    private static final Duration SESSION = Duration.ofHours(24);
+
+    private final Optional<SignIns> signIns;
+    private final Optional<URI> outside;
+    private final Authenticator authenticator;
+
+    /** @param outside where people reach this server; empty for the address that a request is sent to */
+    public ProviderResource(Optional<SignIns> signIns, Optional<URI> outside, Authenticator authenticator) {
+        this.signIns = signIns;
+        this.outside = outside;
+        this.authenticator = authenticator;
+    }
+
+    private SignIns signIns() {
+        return signIns.orElseThrow(
+                () -> new Failure.NotFound("this server has no identity provider: log in with a name and a password")
+                        .asException());
+    }
+
+    private URI here(Context ctx, String path) {
+        String server = outside.map(URI::toString).orElseGet(() -> ctx.scheme() + "://" + ctx.host());
+        return URI.create(server + path);
+    }
+
+    /** {@code GET /api/v1/login}: how one can log in. */
+    public void ways(Context ctx) {
+        Query.of(ctx, Set.of());
+        SessionResource.answer(ctx, Json.object().put("password", true).put("provider", signIns.isPresent()));
+    }
+
+    /** {@code GET /api/v1/oidc/login?to=PAGE}: sends the browser to the provider. */
+    public void begin(Context ctx) {
+        @Nullable String page = Query.of(ctx, Set.of("to")).text("to");
+        SignIns.Beginning beginning = signIns().begin(here(ctx, CALLBACK), portal(page == null ? "/" : page));
+        setCookie(ctx, beginning.kept(), beginning.patience());
+        ctx.header("Cache-Control", "no-store").redirect(beginning.provider().toString());
+    }
+
+    /** A page of the portal, whatever is asked for: nobody is led to another site. */
+    private static String portal(String page) {
+        if (!page.matches("/[\\w\\-.~!$&'()*+,;=:@/?%\\[\\]]*")) {
+            throw Json.malformed("query parameter 'to' is no page of the portal");
+        }
+        return "/portal" + (page.length() > PAGE_CHARACTERS_MAX ? "/" : page);
+    }
+
+    /** {@code GET /api/v1/oidc/callback}: where the provider sends the browser back, which then has the session in its cookie. */
+    public void finish(Context ctx) {
+        @Nullable String state = ctx.queryParam("state");
+        @Nullable String code = ctx.queryParam("code");
+        @Nullable String kept = ctx.cookie(COOKIE);
+        setCookie(ctx, "", Duration.ZERO);
+        ctx.header("Cache-Control", "no-store").header("Referrer-Policy", "no-referrer");
+        if (state == null || code == null || code.isBlank() || kept == null) {
+            ctx.redirect(LOGIN_PAGE + "?failed=refused");
+        } else {
+            finish(ctx, kept, state, code);
+        }
+    }
+
+    private void finish(Context ctx, String kept, String state, String code) {
+        try {
+            SignIns.Finished finished = authenticator.logIn(
+                    "",
+                    SessionResource.origin(ctx),
+                    () -> signIns().finish(kept, state, code),
+                    SignIns.Finished::session);
+            SessionResource.setCookie(ctx, finished.session(), SESSION, isSecure(ctx));
+            ctx.redirect(finished.page());
+        } catch (FailureException e) {
+            boolean isLater = e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.Throttled;
+            ctx.redirect(LOGIN_PAGE + "?failed=" + (isLater ? "unavailable" : "refused"));
+        }
+    }
+
+    /** {@code POST /api/v1/oidc/device}: what a person has to do on a device with a browser. */
+    public void device(Context ctx) {
+        Query.of(ctx, Set.of());
+        SignIns.Device device = signIns().beginOnOtherDevice(ctx.ip());
+        ObjectNode body = Json.object()
+                .put("address", device.address().toString())
+                .put("complete-address", device.complete().toString())
+                .put("code", device.code())
+                .put("request", device.request())
+                .put("interval", device.interval().toSeconds())
+                .put("lifetime", device.lifetime().toSeconds());
+        SessionResource.answer(ctx, body);
+    }
+
+    /** {@code POST /api/v1/oidc/token}: the token of who has confirmed there; 202 for who has not yet. */
+    public void token(Context ctx) {
+        Query.of(ctx, Set.of());
+        SignIns known = signIns();
+        String request = Body.of(ctx, Set.of("request")).requiredText("request");
+        if (request.isBlank()) {
+            throw Json.malformed("'request' in the body is empty");
+        }
+        SignIns.Poll poll = known.finishOnOtherDevice(request, ctx.ip());
+        ObjectNode body = poll.session().map(token -> loggedIn(ctx, token)).orElseGet(Json::object);
+        ctx.status(poll.session().isPresent() ? 200 : 202);
+        SessionResource.answer(ctx, poll.slowDown() ? body.put("slow-down", true) : body);
+    }
+
+    private ObjectNode loggedIn(Context ctx, String session) {
+        Origin origin = SessionResource.origin(ctx);
+        String token = authenticator.logIn("", origin, () -> session, Function.identity());
+        String name = authenticator
+                .authenticate(new Credentials.Bearer(token), origin)
+                .subject();
+        return Json.object().put("token", token).put("type", "Bearer").put("name", name);
+    }
+
+    /** Ends a session; the page at which it ends at the provider too, if it has one there. */
+    Optional<URI> end(Context ctx, String token) {
+        return signIns.flatMap(all -> all.end(token, here(ctx, LOGIN_PAGE)));
+    }
+
+    /** Whether the browser speaks TLS, with this server or with a proxy in front of it. */
+    boolean isSecure(Context ctx) {
+        return ctx.req().isSecure()
+                || outside.filter(url -> "https".equals(url.getScheme())).isPresent();
+    }
+
+    private void setCookie(Context ctx, String kept, Duration age) {
+        // Lax and not strict: the provider's page sends the browser back.
+        ctx.header(
+                "Set-Cookie",
+                COOKIE + "=" + kept + "; Path=/api/v1/oidc; Max-Age=" + age.toSeconds() + "; HttpOnly; SameSite=Lax"
+                        + (isSecure(ctx) ? "; Secure" : ""));
+    }
+}

@@ -1,0 +1,217 @@
+package dev.trimtab.api.rest.identity;
+
+import static io.javalin.http.HandlerType.GET;
+import static io.javalin.http.HandlerType.HEAD;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.identity.Authenticator;
+import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.api.identity.Identities;
+import dev.trimtab.api.identity.People;
+import dev.trimtab.api.identity.Sessions;
+import dev.trimtab.api.identity.Tokens;
+import dev.trimtab.api.rest.http.Body;
+import dev.trimtab.api.rest.http.ForPrincipal;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Origins;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.http.RequestRate;
+import dev.trimtab.api.rest.http.TagList;
+import dev.trimtab.core.audit.Audit;
+import dev.trimtab.core.audit.AuditEvent;
+import dev.trimtab.core.authz.Origin;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Says who sends a request, and gives a token to those who prove it with a password. Programs send the token with each request;
+ * browsers have it in a cookie, which no script can read.
+ */
+public final class SessionResource {
+    private static final String COOKIE = "trimtab-session";
+
+    private final Authenticator authenticator;
+    private final Sessions sessions;
+    private final People people;
+    private final Origins origins;
+    private final RequestRate rate;
+    private final ProviderResource provider;
+    private final RequestAudit audit;
+
+    public SessionResource(
+            Identities identities, Origins origins, RequestRate rate, ProviderResource provider, Audit audit) {
+        this.provider = provider;
+        this.audit = new RequestAudit(audit);
+        this.authenticator = identities.authenticator();
+        this.sessions = identities.sessions();
+        this.people = identities.people();
+        this.rate = rate;
+        this.origins = origins;
+    }
+
+    /** Lets through to {@code handler} only who is known, and not too often. For resources without entity tags. */
+    public Handler known(ForPrincipal handler) {
+        return conditional((ctx, principal) -> {
+            TagList.requireNoneFails(ctx);
+            handler.handle(ctx, principal);
+        });
+    }
+
+    /** The same for a handler that evaluates {@code If-Match} and {@code If-None-Match} itself. */
+    public Handler conditional(ForPrincipal handler) {
+        return ctx -> {
+            Principal principal = authenticator.authenticate(credentials(ctx), origin(ctx));
+            rate.count(principal.subject());
+            handler.handle(ctx, principal);
+        };
+    }
+
+    /** The same for what administrators do without changing a configuration, which the audit record has to have. */
+    public Handler administers(ForPrincipal handler) {
+        return known(audit.always(handler));
+    }
+
+    /** The same for a handler that refuses by itself: the audit record has whom it refused. */
+    public Handler guarded(AuditEvent.Action action, ForPrincipal handler) {
+        return known(audit.ifDenied(action, handler));
+    }
+
+    static Origin origin(Context ctx) {
+        return new Origin("rest", ctx.ip());
+    }
+
+    /** Whether the sender of a request that is still being answered may go on: its token has not expired, its rights are the same. */
+    public boolean isStill(Context ctx, Principal principal) {
+        try {
+            return authenticator
+                    .identify(credentials(ctx), origin(ctx))
+                    .principal()
+                    .from(origin(ctx))
+                    .equals(principal);
+        } catch (FailureException _) {
+            return false;
+        }
+    }
+
+    /**
+     * What the client itself says comes first. Its browser adds a cookie to requests of other sites' pages too, and a password that was
+     * typed into the browser's own dialog; a token in the header it never adds.
+     */
+    private Credentials credentials(Context ctx) {
+        String authorization = ctx.header("Authorization");
+        String cookie = ctx.cookie(COOKIE);
+        Credentials credentials = authorization != null || cookie == null
+                ? Credentials.ofAuthorization(authorization)
+                : new Credentials.Bearer(cookie);
+        boolean mayBeAdded = authorization == null ? cookie != null : credentials instanceof Credentials.Basic;
+        if (mayBeAdded && !ctx.method().equals(GET) && !ctx.method().equals(HEAD)) {
+            origins.requireOwn(ctx);
+        }
+        return credentials;
+    }
+
+    /**
+     * {@code POST /api/v1/login}: a name and a password, as HTTP's Basic has them, for a token; with {@code ?cookie=true} the token is
+     * in a cookie and nowhere else.
+     */
+    public void login(Context ctx) {
+        Query query = Query.of(ctx, Set.of("cookie"));
+        boolean cookie = query.truth("cookie", false);
+        if (!(credentials(ctx) instanceof Credentials.Basic basic)) {
+            throw new Failure.Unauthenticated("a login needs a name and a password as Basic authorization")
+                    .asException();
+        }
+        answerWithToken(ctx, basic, cookie);
+    }
+
+    private void answerWithToken(Context ctx, Credentials.Basic basic, boolean cookie) {
+        Tokens.Issued issued = authenticator.logIn(
+                basic.user(), origin(ctx), () -> sessions.login(basic, origin(ctx)), Tokens.Issued::token);
+        ObjectNode body = Json.object();
+        if (cookie) {
+            setCookie(ctx, issued.token(), Duration.between(Instant.now(), issued.expires()));
+            body.put("name", basic.user());
+        } else {
+            body.put("token", issued.token()).put("type", "Bearer");
+        }
+        answer(ctx, body.put("expires", issued.expires().toString()));
+    }
+
+    /**
+     * {@code POST /api/v1/logout}: ends the token that the request has, if it has one that is good. For a session of the identity
+     * provider the answer is the page that ends it there, too.
+     */
+    public void logout(Context ctx) {
+        Query.of(ctx, Set.of());
+        origins.requireOwn(ctx);
+        setCookie(ctx, "", Duration.ZERO); // first: the browser forgets it also when the token cannot be ended
+        if (credentials(ctx) instanceof Credentials.Bearer token) {
+            Optional<URI> page = provider.end(ctx, token.token());
+            if (page.isPresent()) {
+                answer(ctx, Json.object().put("continue", page.get().toString()));
+                return;
+            }
+            try {
+                sessions.logout(token);
+            } catch (FailureException e) {
+                if (!(e.failure() instanceof Failure.Unauthenticated)) {
+                    throw e;
+                }
+            }
+        }
+        ctx.status(204);
+    }
+
+    /**
+     * {@code PUT /api/v1/me/password}: another password for the sender, which ends all its logins. The answer is that of a new login: in
+     * the cookie for whoever came with one.
+     */
+    public void changePassword(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        Body body = Body.of(ctx, Set.of("current", "password"));
+        String next = body.requiredText("password");
+        people.setOwnPassword(principal, body.requiredText("current"), next);
+        boolean cookie = ctx.header("Authorization") == null;
+        answerWithToken(ctx, new Credentials.Basic(principal.subject(), next), cookie);
+    }
+
+    /** {@code GET /api/v1/me}: who the sender is, and until when it is known. */
+    public void me(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        ObjectNode body = Json.object().put("name", principal.subject());
+        ArrayNode groups = body.putArray("groups");
+        new TreeSet<>(principal.groups()).forEach(groups::add);
+        authenticator
+                .identify(credentials(ctx), origin(ctx))
+                .expires()
+                .ifPresent(expires -> body.put("expires", expires.toString()));
+        answer(ctx, body);
+    }
+
+    public static void answer(Context ctx, ObjectNode body) {
+        ctx.header("Cache-Control", "no-store").contentType(Media.JSON.type()).result(Json.bytes(body));
+    }
+
+    private void setCookie(Context ctx, String token, Duration age) {
+        setCookie(ctx, token, age, provider.isSecure(ctx));
+    }
+
+    static void setCookie(Context ctx, String token, Duration age, boolean isSecure) {
+        ctx.header(
+                "Set-Cookie",
+                COOKIE + "=" + token + "; Path=/; Max-Age=" + age.toSeconds() + "; HttpOnly; SameSite=Strict"
+                        + (isSecure ? "; Secure" : ""));
+    }
+}

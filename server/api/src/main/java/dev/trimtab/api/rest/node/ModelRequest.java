@@ -1,0 +1,73 @@
+package dev.trimtab.api.rest.node;
+
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.apigen.Verb;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import io.javalin.http.Context;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What a request names, seen with the principal's eyes.
+ *
+ * @param isOtherVersion whether the URL is of another version than the target has; {@code visible} is then in the URL's version
+ */
+public record ModelRequest(
+        TargetId target, VisibleTarget visible, ResourcePath place, NodeUrls urls, boolean isOtherVersion) {
+    /**
+     * Resolves the URL and checks that the resource knows the verb.
+     *
+     * @param configuration gives that of a target
+     * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}, {@code UnknownNode} or {@code Malformed}
+     */
+    public static ModelRequest of(
+            Context ctx,
+            NodeUrls urls,
+            Verb verb,
+            OtherVersions versions,
+            Function<TargetId, VisibleTarget> configuration) {
+        TargetId target = urls.target(ctx);
+        VisibleTarget own = configuration.apply(target);
+        Optional<VisibleTarget> other =
+                urls.isFor(ctx, own.model().id()) ? Optional.empty() : versions.show(own, id -> urls.isFor(ctx, id));
+        VisibleTarget visible = other.orElse(own);
+        ResourcePath named = urls.place(ctx, visible.model());
+        var place = new ResourcePath(visible.view().snapshot().canonical(named.path()), named.node(), named.kind());
+        requireVerb(ctx, place, verb);
+        return new ModelRequest(target, visible, place, urls, other.isPresent());
+    }
+
+    /** A name that no target can have is a target that does not exist. */
+    public static TargetId target(String name) {
+        try {
+            return new TargetId(name);
+        } catch (IllegalArgumentException e) {
+            throw new Failure.NotFound(String.valueOf(e.getMessage())).asException();
+        }
+    }
+
+    private static void requireVerb(Context ctx, ResourcePath place, Verb verb) {
+        if (!place.verbs().contains(verb)) {
+            ResourceRoutes.allow(ctx, place.allowed());
+        }
+    }
+
+    public Path path() {
+        return place.path();
+    }
+
+    /** The place in the target's trees. */
+    public Instance instance() {
+        return PathResolver.resolve(visible.model(), path());
+    }
+
+    /** URL of a node of this target, of the kind that the request has. */
+    public String url(Path path) {
+        return urls.url(visible.view().snapshot(), path);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.trimtab.api.rest.transaction;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.validation.Allocation;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of a POST of {@code /api/v1/transactions}.
+ *
+ * @param operations by number, from 1; without those that could not be read
+ * @param mistakes what is wrong with the others, by their numbers
+ * @param expected revisions that targets must be at
+ */
+public record TransactionRequest(
+        NavigableMap<Integer, Operation> operations,
+        NavigableMap<Integer, List<String>> mistakes,
+        Map<TargetId, Revision> expected,
+        String comment) {
+    private static final Set<String> MEMBERS = Set.of("operations", "revisions", "comment");
+    private static final Set<String> OPERATION_MEMBERS = Set.of("operation", "target", "path", "value");
+
+    /**
+     * Reads a body.
+     *
+     * @param strict whether values are RFC 7951 to the letter
+     * @param checkCount refuses too many operations before one of them is looked at
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} for what is wrong with anything but the operations
+     */
+    static TransactionRequest of(byte[] text, boolean strict, IntConsumer checkCount) {
+        JsonNode body = Json.read(text);
+        List<String> unknown = unknown(body, MEMBERS);
+        if (!unknown.isEmpty()) {
+            throw Json.malformed(unknown.getFirst());
+        }
+        JsonNode list = body.path("operations");
+        if (!list.isArray() || list.isEmpty()) {
+            throw Json.malformed("'operations' is no list of one operation at least");
+        }
+        checkCount.accept(list.size());
+        NavigableMap<Integer, Operation> operations = new TreeMap<>();
+        NavigableMap<Integer, List<String>> mistakes = new TreeMap<>();
+        int number = 0;
+        for (JsonNode json : list) {
+            number++;
+            List<String> wrong = unknown(json, OPERATION_MEMBERS);
+            Operation operation = operation(json, strict, wrong);
+            if (operation != null && wrong.isEmpty()) {
+                operations.put(number, operation);
+            } else {
+                mistakes.put(number, wrong);
+            }
+        }
+        return new TransactionRequest(operations, mistakes, revisions(body.path("revisions")), comment(body));
+    }
+
+    /** The operations of a body that is only tried out; there may be none. One that cannot be read is refused. */
+    public static List<Operation> operations(byte[] text, IntConsumer checkCount) {
+        if (Json.read(text).get("operations") instanceof ArrayNode none && none.isEmpty()) {
+            return List.of();
+        }
+        TransactionRequest request = of(text, false, checkCount);
+        if (!request.mistakes().isEmpty()) {
+            throw Json.malformed("an operation cannot be read; a dry run says what is wrong with it");
+        }
+        return List.copyOf(request.operations().values());
+    }
+
+    private static List<String> unknown(JsonNode object, Collection<String> known) {
+        List<String> unknown = new ArrayList<>();
+        object.fieldNames().forEachRemaining(name -> {
+            if (!known.contains(name)) {
+                unknown.add("'" + name + "' is unknown here; known are "
+                        + known.stream().sorted().toList());
+            }
+        });
+        return unknown;
+    }
+
+    /** Null, with a reason in {@code wrong}, for what is no operation. */
+    private static @Nullable Operation operation(JsonNode json, boolean strict, List<String> wrong) {
+        String kind = read(json, "operation", Function.identity(), wrong);
+        TargetId target = read(json, "target", TargetId::new, wrong);
+        Path path = read(json, "path", Path::parse, wrong);
+        if (kind == null || target == null || path == null) {
+            return null;
+        }
+        if (kind.equals("allocate")) {
+            return allocation(target, path, json.get("value"), wrong);
+        }
+        if (json.has("value") == kind.equals("delete")) {
+            wrong.add(kind.equals("delete") ? "a delete has no 'value'" : "'value' is missing");
+            return null;
+        }
+        var value = new Value.Json(Json.bytes(json.path("value")), strict);
+        return switch (kind) {
+            case "create" -> new Operation.Create(target, path, value);
+            case "update" -> new Operation.Update(target, path, value);
+            case "replace" -> new Operation.Replace(target, path, value);
+            case "delete" -> new Operation.Delete(target, path);
+            default -> {
+                wrong.add("'operation' is '" + kind + "', not create, update, replace, delete or allocate");
+                yield null;
+            }
+        };
+    }
+
+    private static @Nullable Operation allocation(
+            TargetId target, Path path, @Nullable JsonNode options, List<String> wrong) {
+        try {
+            return new Operation.Allocate(
+                    target, path, options == null ? Allocation.ANY : Allocation.parse(options.toString()));
+        } catch (IllegalArgumentException e) {
+            wrong.add("'value' is wrong: " + e.getMessage());
+            return null;
+        }
+    }
+
+    private static <T> @Nullable T read(JsonNode json, String name, Function<String, T> reader, List<String> wrong) {
+        String text = json.path(name).textValue();
+        if (text == null) {
+            wrong.add("the text '" + name + "' is missing");
+            return null;
+        }
+        try {
+            return reader.apply(text);
+        } catch (IllegalArgumentException e) {
+            wrong.add("'" + name + "' is wrong: " + e.getMessage());
+            return null;
+        }
+    }
+
+    private static Map<TargetId, Revision> revisions(JsonNode json) {
+        if (!json.isObject() && !json.isMissingNode()) {
+            throw Json.malformed("'revisions' is no object with a revision for each target");
+        }
+        Map<TargetId, Revision> revisions = new HashMap<>();
+        json.properties().forEach(member -> {
+            if (!member.getValue().canConvertToExactIntegral()
+                    || member.getValue().asLong(-1) < 0) {
+                throw Json.malformed("the revision of '" + member.getKey() + "' is no number from 0");
+            }
+            revisions.put(
+                    ModelRequest.target(member.getKey()),
+                    new Revision(member.getValue().asLong()));
+        });
+        return revisions;
+    }
+
+    private static String comment(JsonNode body) {
+        JsonNode comment = body.path("comment");
+        if (!comment.isTextual() && !comment.isMissingNode()) {
+            throw Json.malformed("'comment' is no text");
+        }
+        return comment.asText("");
+    }
+}

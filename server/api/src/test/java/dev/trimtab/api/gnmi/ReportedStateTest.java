@@ -1,0 +1,164 @@
+package dev.trimtab.api.gnmi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.codec.SetExtension;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.ReportListener;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.SubscribeRequest;
+import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.ext.Extension;
+import dev.trimtab.proto.gnmi.ext.History;
+import dev.trimtab.proto.v1.RevisionOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** State that a backend reports, as clients of gNMI get it. */
+class ReportedStateTest {
+    private final Map<Path, ReportListener> followers = new ConcurrentHashMap<>();
+    private GnmiFixture fixture;
+    private GnmiClient client;
+    private String target;
+
+    /** Takes every change, and says what the tests have it say. */
+    private final class ReportingBackend implements Backend {
+        @Override
+        public long session() {
+            return 1;
+        }
+
+        @Override
+        public String problem() {
+            return "";
+        }
+
+        @Override
+        public void set(BackendChange change) {}
+
+        @Override
+        public List<Reading> read(Path at) {
+            return List.of();
+        }
+
+        @Override
+        public List<Module> modules() {
+            return List.of();
+        }
+
+        @Override
+        public void follow(Path path, ReportListener follower) {
+            followers.put(path, follower);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        fixture = new GnmiFixture(GnmiSettings.at("127.0.0.1", 0), 1000, (_, _, _) -> new ReportingBackend());
+        client = fixture.client(GnmiFixture.ADMIN);
+        target = client.target();
+        client.update(
+                "system", "/system/targets/target[name=" + target + "]/connection", "{\"address\":\"127.0.0.1\"}");
+        await().until(() -> followers.containsKey(Path.ROOT));
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        fixture.close();
+    }
+
+    @Test
+    void reportIsReadWithItsAgeAndStreamed() {
+        try (Stream stream = Stream.open(
+                client, Stream.request(Stream.list(target, SubscriptionList.Mode.STREAM, "/box/state/count")))) {
+            stream.untilSync();
+
+            report(new Value.Uint(7));
+            assertThat(stream.change()).containsExactly("/box/state/count=7");
+            Instant reported = fixture.targets
+                    .require(new dev.trimtab.model.TargetId(target))
+                    .reported()
+                    .orElseThrow();
+            var answer = client.get(GnmiClient.getRequest(target, "/box/state/count")
+                    .setType(GetRequest.DataType.STATE)
+                    .build());
+            assertThat(answer.getNotification(0).getTimestamp()).isEqualTo(Timestamps.nanos(reported));
+
+            follower().ended(false);
+            assertThat(stream.change()).containsExactly("-/box/state/count");
+            assertThat(stream.isSilentFor(Duration.ofMillis(200))).isTrue();
+        }
+    }
+
+    @Test
+    @DisplayName(
+            "NM-3, NM-5: CONFIG reads the configuration and STATE what is reported, also where that breaks the model's rules")
+    void typesOfGetReadTheirOwnTree() {
+        client.update(target, "/box/name", "\"a\"");
+        follower()
+                .told(
+                        List.of(),
+                        List.of(
+                                new Backend.Reading(Path.parse("/shelf/book[id=x]/sequel"), new Value.Text("absent")),
+                                new Backend.Reading(Path.parse("/box/state/count"), new Value.Uint(7))));
+
+        for (var type : List.of(GetRequest.DataType.STATE, GetRequest.DataType.OPERATIONAL)) {
+            await().untilAsserted(() -> assertThat(client.get(GnmiClient.getRequest(target, "/")
+                                    .setType(type)
+                                    .build())
+                            .getNotification(0)
+                            .getUpdate(0)
+                            .getVal()
+                            .getJsonIetfVal()
+                            .toStringUtf8())
+                    .contains("\"count\":\"7\"")
+                    .doesNotContain("name"));
+        }
+        assertThat(client.config(target)).contains("\"name\":\"a\"").doesNotContain("count", "absent");
+    }
+
+    @Test
+    void subscriptionThatResumesGetsThePresentStateAndTheHistoryNone() {
+        long time = client.update(target, "/box/name", "\"a\"").getTimestamp();
+        report(new Value.Uint(7));
+        await().ignoreExceptions()
+                .until(() -> client.read(target, "/box/state/count").contains("7"));
+        SubscribeRequest once = Stream.request(Stream.list(target, SubscriptionList.Mode.ONCE, "/box"));
+        var resume =
+                SetExtension.of(RevisionOptions.newBuilder().setResumeAfter(1).build());
+        var snapshot = Extension.newBuilder().setHistory(History.newBuilder().setSnapshotTime(time));
+
+        assertThat(Stream.open(client, once.toBuilder().addExtension(resume).build())
+                        .untilSync())
+                .containsExactly("/box/state/count=7");
+        assertThat(Stream.open(client, once.toBuilder().addExtension(snapshot).build())
+                        .untilSync())
+                .contains("/box/name=a")
+                .doesNotContain("/box/state/count=7");
+    }
+
+    private ReportListener follower() {
+        return Objects.requireNonNull(followers.get(Path.ROOT));
+    }
+
+    private void report(Value value) {
+        follower().told(List.of(), List.of(new Backend.Reading(Path.parse("/box/state/count"), value)));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.trimtab.api.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.model.Path;
+import dev.trimtab.plugin.aether.v2_0.Aether20Plugin;
+import dev.trimtab.plugin.fabric.FabricPlugin;
+import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How people see models: the hints that a model brings along, and those that are configured. */
+final class HintsTest {
+    private static final String SCHEMA = "/api/v1/models/aether/2.1.0/schema?path=";
+    private static final String HINTS = "/api/v1/targets/system/data?path=/system/hints/hint";
+
+    private static RestFixture rest;
+
+    @BeforeAll
+    static void start(@TempDir java.nio.file.Path folder) {
+        rest = new RestFixture(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        rest.close();
+    }
+
+    @Test
+    void hintsOfAetherAreOnesThatCouldBeConfiguredAndNameWhatIsInTheModel() throws IOException {
+        try (var file = HintsTest.class.getResourceAsStream("/yang/aether/2.1.0/hints.json")) {
+            for (JsonNode hint : RestFixture.JSON.readTree(file)) {
+                ((ObjectNode) hint).put("model", "elsewhere");
+                Answer stored = rest.post(HINTS, hint.toString().replace("'", "\\u0027")); // the fixture takes ' for "
+                assertThat(stored.status()).as(hint + ": " + stored.text()).isEqualTo(201);
+                String path = hint.get("path").asText();
+                assertThat(schema(path).status()).as(path).isEqualTo(200);
+                hint.path("column")
+                        .forEach(column -> assertThat(
+                                        schema(path + "/" + column.asText()).status())
+                                .as(path + "/" + column.asText())
+                                .isEqualTo(200));
+                for (String side : new String[] {"left", "right"}) {
+                    if (hint.has(side)) {
+                        assertThat(schema(path + "/" + hint.get(side).asText())
+                                        .json()
+                                        .get("x-yang-kind")
+                                        .asText())
+                                .isEqualTo("list");
+                    }
+                }
+            }
+        }
+        assertThat(rest.delete("/api/v1/targets/system/data?path=/system/hints").status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void guidesOfAetherNameWhatIsInTheModel() {
+        for (String list : new String[] {"/site", "/site/slice", "/site/device-group", "/site/device"}) {
+            JsonNode guide = schema(list).json().at("/x-hint/guide");
+            String parent = list.substring(0, list.lastIndexOf('/') + 1);
+            var paths = Stream.of("path", "entry-of")
+                    .flatMap(member -> guide.findValuesAsText(member).stream())
+                    .map(path -> (path.startsWith("/") ? path : parent + path).replaceAll("\\[[^]]*]", ""));
+
+            assertThat(paths)
+                    .isNotEmpty()
+                    .allSatisfy(path -> assertThat(schema(path).status()).isEqualTo(200));
+        }
+    }
+
+    @Test
+    void hintsOfAether20NameWhatIsInThatVersion() throws IOException {
+        assertHintsFit(LoadedModel.load(new Aether20Plugin().describe()), "/yang/aether/2.0.0/hints.json");
+    }
+
+    @Test
+    void hintsOfLifecycleNameWhatIsInTheModel() throws IOException {
+        assertHintsFit(LoadedModel.load(new LifecyclePlugin().describe()), "/yang/lifecycle/1.0.0/hints.json");
+        assertHintsFit(LoadedModel.load(new FabricPlugin().describe()), "/yang/fabric/1.0.0/hints.json");
+    }
+
+    private static void assertHintsFit(LoadedModel model, String hints) throws IOException {
+        try (var file = HintsTest.class.getResourceAsStream(hints)) {
+            for (JsonNode hint : RestFixture.JSON.readTree(file)) {
+                String path = hint.get("path").asText();
+                Stream.of(hint.path("column"), hint.path("first"))
+                        .flatMap(JsonNode::valueStream)
+                        .map(member -> path + "/" + member.asText())
+                        .forEach(member -> PathResolver.schemaNode(model, Path.parse(member)));
+                assertThat(PathResolver.schemaNode(model, Path.parse(path)).config())
+                        .as(path)
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void configuredHintTakesThePlaceOfTheOneThatCameWithTheModelForEveryReader() {
+        assertThat(schema("/site/slice/mbr").json().get("title").asText()).isEqualTo("Bandwidth");
+
+        rest.post(HINTS, "{'model': 'aether', 'path': '/site/slice/mbr', 'title': 'Speed'}");
+        rest.post(HINTS, "{'model': 'aether', 'path': '/template', 'icon': 'card', 'menu': 1}");
+
+        JsonNode slice = asNobody("/site/slice");
+        assertThat(slice.at("/items/properties/mbr/title").asText()).isEqualTo("Speed");
+        JsonNode root = asNobody("/");
+        assertThat(root.at("/properties/template/x-hint/icon").asText()).isEqualTo("card");
+        assertThat(root.at("/x-menu/0/path").asText()).isEqualTo("/template");
+        assertThat(root.at("/x-menu/1/path").asText()).isEqualTo("/site");
+    }
+
+    private static JsonNode asNobody(String path) {
+        return rest.sendAs(RestFixture.basic("nobody"), "GET", SCHEMA + path, "")
+                .json();
+    }
+
+    private static Answer schema(String path) {
+        return rest.get(SCHEMA + URLEncoder.encode(path, StandardCharsets.UTF_8));
+    }
+}

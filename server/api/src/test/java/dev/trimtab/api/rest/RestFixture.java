@@ -1,0 +1,462 @@
+package dev.trimtab.api.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.api.audit.AuditLog;
+import dev.trimtab.api.audit.AuditSettings;
+import dev.trimtab.api.cluster.status.ClusterStatus;
+import dev.trimtab.api.identity.Account;
+import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.api.identity.Identities;
+import dev.trimtab.api.identity.TestAccounts;
+import dev.trimtab.api.identity.Tokens;
+import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.api.instruments.TelemetrySettings;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.api.rest.http.Proxies;
+import dev.trimtab.api.rest.http.RestServices;
+import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.core.approval.Approvals;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Origin;
+import dev.trimtab.core.authz.PathRule;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.backup.Backups;
+import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.commit.TransactionSettings;
+import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.event.Events;
+import dev.trimtab.core.history.History;
+import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.pick.PickService;
+import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.southbound.Backends;
+import dev.trimtab.core.southbound.UnrestoredTargets;
+import dev.trimtab.core.southbound.drift.DeviceConfiguration;
+import dev.trimtab.core.southbound.drift.Drift;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.feature.gitops.GitOps;
+import dev.trimtab.feature.telemetry.Telemetry;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.YangResources;
+import dev.trimtab.model.YangSource;
+import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.workflow.runtime.Login;
+import dev.trimtab.workflow.runtime.WorkflowServices;
+import dev.trimtab.workflow.runtime.Workflows;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A REST server on a store in memory, with the targets {@code acme} of aether 2.1 and {@code probe} of a model for odd keys.
+ *
+ * <p>Users: {@code admin} may do everything, {@code reader} may read {@code acme} without its templates, {@code berliner} one site of it,
+ * {@code writer} everything but undoing and secrets, {@code nobody} nothing, {@code stranger} everything on another target, {@code umbrella}, which does not exist.
+ */
+final class RestFixture implements AutoCloseable {
+    static final ObjectMapper JSON = new ObjectMapper();
+    static final int EVENT_READERS_MAX = 4;
+    /** An origin whose pages may use the server. */
+    static final String OTHER_SITE = "https://portal.example.org";
+
+    private static final String PASSWORD = TestAccounts.PASSWORD;
+    /** Name and password of the administrator. */
+    static final String SIGN_IN = "admin:" + PASSWORD;
+
+    private static final Principal ADMIN = new Principal("admin", Set.of(Account.ADMINISTRATOR), "test");
+    final Supervisor supervisor = new Supervisor();
+
+    private static final Map<String, Set<String>> USERS = Map.of(
+            "admin", Set.of(Account.ADMINISTRATOR),
+            "reader", Set.of("readers"),
+            "berliner", Set.of("berliners"),
+            "writer", Set.of("writers"),
+            "nobody", Set.of(),
+            "stranger", Set.of("strangers"));
+
+    /** Loaded once: parsing the modules takes most of a test's time. */
+    private static final ServedModel SYSTEM = ServedModel.of(SystemModel.load());
+
+    private static final List<ServedModel> OTHERS = List.of(served(new Aether21Plugin().describe()), served(probe()));
+
+    final List<TargetResult> answers = new ArrayList<>();
+    boolean hasBackend;
+
+    @Nullable Drift drift;
+
+    DeviceConfiguration device = new DeviceConfiguration("{}", List.of());
+    final List<TargetId> corrected = new ArrayList<>();
+    /** Writes that the transaction service has allowed or refused. */
+    final AtomicInteger writes = new AtomicInteger();
+
+    volatile boolean isHeapFree = true;
+    final RequestMemory memory = new RequestMemory(160 << 20, _ -> isHeapFree);
+    final ConfigStore store = ConfigStore.inMemory();
+    private final TransactionService transactions;
+    private final Workflows workflows;
+    private final RestServer server;
+    private final Telemetry telemetry;
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final Identities identities;
+    private final AuditLog audit;
+
+    RestFixture(java.nio.file.Path folder) {
+        this(folder, 0);
+    }
+
+    RestFixture(java.nio.file.Path folder, int requestsPerSecond) {
+        var models = new Models(SYSTEM, OTHERS);
+        var targets = new Targets(new ChangeFeed(1000));
+        Clock clock = Clock.systemUTC();
+        Authorizer authorizer = RestFixture::access;
+        audit = audit(folder, authorizer, clock);
+        transactions = new TransactionService(
+                store,
+                models,
+                Workflows.checked(Plugins.NONE, store, models, targets, authorizer),
+                targets,
+                this::accessAndCount,
+                audit,
+                clock,
+                TransactionSettings.DEFAULT);
+        transactions.start();
+        TestAccounts.begin(store, USERS);
+
+        identities = Identities.of(
+                store, authorizer, Tokens.open(store, Tokens.Settings.DEFAULT, clock), List.of(), audit, clock);
+        var reads = new ReadService(targets, authorizer, audit);
+        var history = new History(store, targets, models, authorizer);
+        var changeSets = new ChangeSets(store, transactions, reads, clock);
+        workflows = new Workflows(
+                new WorkflowServices(store, targets, transactions, reads, _ -> false, clock), models, authorizer);
+        workflows.start();
+        telemetry = new Telemetry(
+                new Instruments(TelemetrySettings.DEFAULT),
+                new Telemetry.Services(
+                        store,
+                        targets,
+                        models,
+                        authorizer,
+                        transactions,
+                        changeSets,
+                        workflows,
+                        supervisor,
+                        Login.Source.NONE,
+                        clock));
+        var services = new RestServices(
+                identities,
+                Optional.empty(),
+                audit,
+                transactions,
+                reads,
+                history,
+                new PastService(store, models, reads),
+                new Events(store, history, reads, targets, models, changeSets, EVENT_READERS_MAX),
+                new PickService(Plugins.NONE),
+                changeSets,
+                new Approvals(
+                        new Approvals.Services(store, targets, models, authorizer, transactions, changeSets, clock)),
+                workflows,
+                GitOps.of(new GitOps.Parts(
+                        store,
+                        targets,
+                        models,
+                        authorizer,
+                        transactions,
+                        reads,
+                        workflows,
+                        new UnrestoredTargets(store, _ -> {}),
+                        folder,
+                        folder.resolve("git"))),
+                models,
+                authorizer,
+                new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
+                new AnsweringBackends(),
+                memory,
+                supervisor,
+                () -> ClusterStatus.SINGLE_NODE,
+                telemetry);
+        var settings = new RestSettings(
+                "127.0.0.1",
+                0,
+                Optional.empty(),
+                new ServerConfig.Http(
+                        Set.of(OTHER_SITE), Optional.empty(), new Proxies(List.of()), 6, requestsPerSecond),
+                1 << 20,
+                Duration.ofSeconds(60),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(1));
+        server = RestServer.start(settings, services);
+        put("/system/v1.0.x/system/system/targets/target/acme", "{'model': 'aether', 'version': '2.1.0'}");
+        put("/system/v1.0.x/system/system/targets/target/probe", "{'model': 'probe', 'version': '1.0.0'}");
+    }
+
+    private static AuditLog audit(java.nio.file.Path folder, Authorizer authorizer, Clock clock) {
+        try {
+            return AuditLog.open(folder.resolve("audit"), new AuditSettings(1, 32 << 20), authorizer, clock);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ServedModel served(ModelDescription description) {
+        return ServedModel.of(LoadedModel.load(description));
+    }
+
+    private static ModelDescription probe() {
+        String text = """
+            module probe {
+              yang-version 1.1; namespace "urn:probe"; prefix p;
+              import ietf-yang-metadata { prefix md; }
+              import trimtab-extensions { prefix tt; }
+              md:annotation seen { type uint64; }
+              md:annotation by { type string; }
+              container door {
+                container config { leaf open { type boolean; default true; } }
+                container state { config false; leaf open { type boolean; default true; } }
+              }
+              container lock { leaf code { type string; tt:secret; } }
+              container things {
+                list thing {
+                  key "name";
+                  leaf name { type string; }
+                  leaf big { type uint64; }
+                  leaf exact { type decimal64 { fraction-digits 18; } }
+                  leaf-list tag { type string; }
+                  leaf flag { type empty; }
+                  list part { key "kind number"; leaf kind { type string; } leaf number { type uint8; } leaf note { type string; } }
+                }
+              }
+            }
+            """;
+        var sources = new ArrayList<>(new YangResources(RestFixture.class.getClassLoader())
+                .imported("yang", "ietf-yang-metadata@2016-08-05")
+                .sources());
+        sources.add(new YangSource("probe.yang", text, true));
+        return new ModelDescription(new ModelId("probe", "1.0.0"), "Odd keys", sources);
+    }
+
+    private PolicyDecision accessAndCount(Principal principal, Action action, TargetId target) {
+        if (action == Action.WRITE) {
+            writes.incrementAndGet();
+        }
+        return access(principal, action, target);
+    }
+
+    private static PolicyDecision access(Principal principal, Action action, TargetId target) {
+        if (principal.groups().contains(Account.ADMINISTRATOR)) {
+            return PolicyDecision.EVERYTHING;
+        }
+        if (principal.groups().contains("writers")) {
+            return action == Action.ROLLBACK || action == Action.REVEAL
+                    ? PolicyDecision.NOTHING
+                    : PolicyDecision.EVERYTHING;
+        }
+        if (principal.groups().contains("strangers")) {
+            return target.value().equals("umbrella") ? PolicyDecision.EVERYTHING : PolicyDecision.NOTHING;
+        }
+        if (principal.groups().contains("berliners") && target.value().equals("acme")) {
+            return new PolicyDecision(
+                    List.of(new PathRule(PathRule.Effect.ALLOW, Path.parse("/site[site-id=berlin]"))));
+        }
+        boolean mayRead = principal.groups().contains("readers") && action == Action.READ;
+        return mayRead && target.value().equals("acme")
+                ? new PolicyDecision(List.of(
+                        new PathRule(PathRule.Effect.ALLOW, Path.ROOT),
+                        new PathRule(PathRule.Effect.DENY, Path.parse("/template"))))
+                : PolicyDecision.NOTHING;
+    }
+
+    /** Every target has a backend when a test says so. */
+    private final class AnsweringBackends implements Backends {
+        @Override
+        public boolean drives(TargetId target) {
+            return hasBackend && !target.equals(TargetId.SYSTEM);
+        }
+
+        @Override
+        public boolean reaches(TargetId target) {
+            return true;
+        }
+
+        @Override
+        public Optional<Drift> drift(TargetId target) {
+            return Optional.ofNullable(drift);
+        }
+
+        @Override
+        public DeviceConfiguration read(TargetId target, String backend) {
+            return device;
+        }
+
+        @Override
+        public void correct(TargetId target) {
+            corrected.add(target);
+        }
+
+        @Override
+        public List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait) {
+            return answers.stream()
+                    .map(one -> new TargetResult(
+                            one.target(), index, one.revision(), one.status(), one.time(), one.message()))
+                    .toList();
+        }
+    }
+
+    /** Each user's token is asked for once. */
+    String token(String user) {
+        return identities
+                .sessions()
+                .login(new Credentials.Basic(user, PASSWORD), Origin.SERVER)
+                .token();
+    }
+
+    /** Ends the tokens of a user. */
+    void changePassword(String user) {
+        identities.people().setPassword(ADMIN, user, Optional.of(PASSWORD + "!"));
+    }
+
+    static String basic(String user) {
+        byte[] pair = (user + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8);
+        return "Basic " + java.util.Base64.getEncoder().encodeToString(pair);
+    }
+
+    URI uri(String path) {
+        return URI.create("http://127.0.0.1:" + server.port() + path);
+    }
+
+    RestServer server() {
+        return server;
+    }
+
+    int port() {
+        return server.port();
+    }
+
+    ConfigStore store() {
+        return store;
+    }
+
+    /** A request of {@code admin}; {@code '} in the body stands for {@code "}. */
+    Answer send(String method, String path, String body, String... headers) {
+        return sendAs(basic("admin"), method, path, body, headers);
+    }
+
+    Answer sendAs(String authorization, String method, String path, String body, String... headers) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri(path)).method(method, BodyPublishers.ofString(body.replace('\'', '"')));
+        if (!authorization.isEmpty()) {
+            request.header("Authorization", authorization);
+        }
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        try {
+            return new Answer(client.send(request.build(), BodyHandlers.ofString()));
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    Answer get(String path, String... headers) {
+        return send("GET", path, "", headers);
+    }
+
+    Answer put(String path, String body, String... headers) {
+        return send("PUT", path, body, headers);
+    }
+
+    Answer post(String path, String body, String... headers) {
+        return send("POST", path, body, headers);
+    }
+
+    Answer patch(String path, String body, String... headers) {
+        return send("PATCH", path, body, headers);
+    }
+
+    Answer delete(String path, String... headers) {
+        return send("DELETE", path, "", headers);
+    }
+
+    /** What the server answered. */
+    record Answer(HttpResponse<String> response) {
+        int status() {
+            return response.statusCode();
+        }
+
+        String header(String name) {
+            return response.headers().firstValue(name).orElse("");
+        }
+
+        String text() {
+            return response.body();
+        }
+
+        JsonNode json() {
+            try {
+                return JSON.readTree(response.body());
+            } catch (IOException e) {
+                throw new AssertionError("no JSON: " + response.body(), e);
+            }
+        }
+
+        /** Last part of a problem's type; empty when the answer is no problem. */
+        String problem() {
+            String type = header("content-type").startsWith("application/problem+json")
+                    ? json().path("type").asText()
+                    : "";
+            return type.substring(type.lastIndexOf('/') + 1);
+        }
+    }
+
+    @Override
+    public void close() {
+        telemetry.close();
+        server.close();
+        workflows.close();
+        transactions.close();
+        store.close();
+        client.close();
+        try {
+            audit.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

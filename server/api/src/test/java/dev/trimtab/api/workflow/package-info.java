@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.api.workflow;
+
+import org.jspecify.annotations.NullMarked;

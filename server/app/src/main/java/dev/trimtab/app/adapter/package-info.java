@@ -1,5 +1,0 @@
-/** Runs adapters inside the server: finds them, starts them for their targets, and gives them storage and access. */
-@NullMarked
-package dev.trimtab.app.adapter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What workflows need of the server to reach other systems: credentials, source repositories and probes. */
-@NullMarked
-package dev.trimtab.app.ci;
-
-import org.jspecify.annotations.NullMarked;

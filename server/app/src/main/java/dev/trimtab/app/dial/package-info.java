@@ -1,5 +1,0 @@
-/** Measurements from Prometheus as state of targets, and the list of what Prometheus is to scrape. */
-@NullMarked
-package dev.trimtab.app.dial;
-
-import org.jspecify.annotations.NullMarked;

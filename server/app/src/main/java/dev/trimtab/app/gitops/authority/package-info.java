@@ -1,5 +1,0 @@
-/** Who owns each value, and the check that keeps other writers from what Git owns. */
-@NullMarked
-package dev.trimtab.app.gitops.authority;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A target's configuration as files of YAML, and from files back to operations. */
-@NullMarked
-package dev.trimtab.app.gitops.files;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** When a value that the environment drives is written down, and what is observed of it. */
-@NullMarked
-package dev.trimtab.app.gitops.latch;
-
-import org.jspecify.annotations.NullMarked;

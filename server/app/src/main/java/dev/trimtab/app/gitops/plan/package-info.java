@@ -1,5 +1,0 @@
-/** Export of configurations as files, and plans that lead back to files. */
-@NullMarked
-package dev.trimtab.app.gitops.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The controller of a repository, which follows it, writes back and latches; proposals; and recovery. */
-@NullMarked
-package dev.trimtab.app.gitops.repository;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What Prometheus scrapes. */
-@NullMarked
-package dev.trimtab.app.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What all resources need of HTTP: bodies, queries, media types, entity tags and problems. */
-@NullMarked
-package dev.trimtab.app.rest.http;
-
-import org.jspecify.annotations.NullMarked;

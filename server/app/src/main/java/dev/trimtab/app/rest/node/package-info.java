@@ -1,5 +1,0 @@
-/** Finds the node of a target that a request names. */
-@NullMarked
-package dev.trimtab.app.rest.node;
-
-import org.jspecify.annotations.NullMarked;

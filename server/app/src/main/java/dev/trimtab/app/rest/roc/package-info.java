@@ -1,5 +1,0 @@
-/** The routes that only the clients of Aether's ROC use. */
-@NullMarked
-package dev.trimtab.app.rest.roc;
-
-import org.jspecify.annotations.NullMarked;

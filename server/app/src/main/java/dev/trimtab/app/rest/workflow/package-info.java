@@ -1,5 +1,0 @@
-/** Workflows and their instances. */
-@NullMarked
-package dev.trimtab.app.rest.workflow;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Wires metrics, logs, traces, dials and loops to the process and to its services. */
-@NullMarked
-package dev.trimtab.app.telemetry;
-
-import org.jspecify.annotations.NullMarked;

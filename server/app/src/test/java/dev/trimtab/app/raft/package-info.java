@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimtab.app.raft;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimtab.app.workflow;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Guard rails: what a control loop may change, and what people see of it. */
-@NullMarked
-package dev.trimtab.core.loop;
-
-import org.jspecify.annotations.NullMarked;

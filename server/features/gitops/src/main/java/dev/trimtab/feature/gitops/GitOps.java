@@ -1,0 +1,368 @@
+package dev.trimtab.feature.gitops;
+
+import dev.trimtab.api.policy.RestoredBindings;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.controller.Supervised;
+import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.history.VisibleChanges;
+import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.southbound.UnrestoredTargets;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.document.Sealed;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.feature.gitops.authority.Authorities;
+import dev.trimtab.feature.gitops.authority.Authority;
+import dev.trimtab.feature.gitops.authority.AuthorityCheck;
+import dev.trimtab.feature.gitops.authority.Overrides;
+import dev.trimtab.feature.gitops.files.SealingKeys;
+import dev.trimtab.feature.gitops.latch.Observer;
+import dev.trimtab.feature.gitops.plan.Exporter;
+import dev.trimtab.feature.gitops.plan.Planner;
+import dev.trimtab.feature.gitops.repository.Recovery;
+import dev.trimtab.feature.gitops.repository.RepositoryController;
+import dev.trimtab.feature.gitops.repository.RolloutProgress;
+import dev.trimtab.feature.gitops.repository.Services;
+import dev.trimtab.feature.gitops.settings.Owner;
+import dev.trimtab.feature.gitops.settings.Place;
+import dev.trimtab.feature.gitops.settings.Repositories;
+import dev.trimtab.feature.gitops.settings.RepositorySettings;
+import dev.trimtab.feature.rollouts.Rollouts;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.runtime.Workflows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a controller for each repository in {@code /system/git}, and decides who may steer them. Thread-safe. */
+public final class GitOps implements AutoCloseable {
+    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration SYNC_WAIT = Duration.ofSeconds(50);
+
+    private final Services services;
+    private final Authorizer authorizer;
+    private final ReadService reads;
+    private final Planner planner;
+    private final Map<String, Running> running = new ConcurrentHashMap<>();
+    private @Nullable Supervisor supervisor;
+    private @Nullable Supervised watcher;
+    private @Nullable Repositories started;
+
+    private record Running(RepositoryController controller, Supervised supervised) {}
+
+    /**
+     * What it needs of the server.
+     *
+     * @param credentials has the folders of credentials
+     * @param clones gets a cache of each repository
+     */
+    public record Parts(
+            ConfigStore store,
+            Targets targets,
+            Models models,
+            Authorizer authorizer,
+            TransactionService transactions,
+            ReadService reads,
+            Workflows workflows,
+            UnrestoredTargets unrestored,
+            java.nio.file.Path credentials,
+            java.nio.file.Path clones) {}
+
+    /** From here on, no edge can change what Git owns. */
+    public static GitOps of(Parts parts) {
+        InstantSource clock = InstantSource.system();
+        var services = new Services(
+                parts.store(),
+                parts.targets(),
+                parts.transactions(),
+                new PastService(parts.store(), parts.models(), parts.reads()),
+                new Authorities(parts.targets(), parts.models(), new Overrides(parts.store(), clock)),
+                new SealingKeys(parts.store()),
+                new RolloutProgress(new Rollouts(parts.workflows(), parts.reads(), parts.transactions(), clock)),
+                parts.unrestored(),
+                parts.credentials(),
+                parts.clones(),
+                clock);
+        return new GitOps(services, parts.reads(), parts.models(), parts.authorizer());
+    }
+
+    private GitOps(Services services, ReadService reads, Models models, Authorizer authorizer) {
+        this.services = services;
+        this.reads = reads;
+        this.authorizer = authorizer;
+        planner = new Planner(
+                services.transactions(),
+                reads,
+                new VisibleChanges(models, authorizer),
+                services.authorities(),
+                new Observer(services.targets()),
+                services.keys());
+        services.transactions()
+                .addCheck(new AuthorityCheck(
+                        services.authorities(),
+                        services.targets(),
+                        authorizer,
+                        (repository, command) -> controller(repository.name()).propose(command)));
+    }
+
+    public void start(Supervisor by) {
+        synchronized (this) {
+            supervisor = by;
+        }
+        watcher = by.start(
+                Periodic.onLeader("git-settings", LOOK, this::followSettings).startingNow());
+    }
+
+    /** A controller whose settings have changed is replaced. */
+    private synchronized void followSettings() {
+        Repositories wanted = services.authorities().repositories();
+        Supervisor by = supervisor;
+        if (by == null || wanted.equals(started)) {
+            return;
+        }
+        for (Running one : List.copyOf(running.values())) {
+            if (!wanted.all().contains(one.controller().settings())) {
+                one.supervised().close();
+                running.remove(one.controller().subject());
+            }
+        }
+        RepositoryController.forgetAllBut(
+                services.store(),
+                wanted.all().stream().map(RepositorySettings::name).collect(Collectors.toSet()));
+        for (RepositorySettings settings : wanted.all()) {
+            if (!running.containsKey(settings.name())) {
+                var controller = new RepositoryController(services, settings);
+                running.put(settings.name(), new Running(controller, by.start(controller)));
+            }
+        }
+        started = wanted;
+    }
+
+    private RepositoryController controller(String name) {
+        followSettings();
+        Running one = running.get(name);
+        if (one == null) {
+            throw new Failure.NotFound("there is no repository " + name).asException();
+        }
+        return one.controller();
+    }
+
+    public Exporter exporter() {
+        return new Exporter(reads, services.keys());
+    }
+
+    public Planner planner() {
+        return planner;
+    }
+
+    public Authority authority(TargetId target) {
+        return services.authorities().of(target);
+    }
+
+    public boolean isOfEnvironment(TargetId target, Path leaf) {
+        return authority(target).at(leaf).owner() == Owner.ENVIRONMENT;
+    }
+
+    /** The controllers of the repositories whose entries somebody may read, by name. */
+    public List<RepositoryController> repositories(Principal principal) {
+        followSettings();
+        PolicyDecision reader = authorizer.decide(principal, Action.READ, TargetId.SYSTEM);
+        return running.values().stream()
+                .map(Running::controller)
+                .filter(one -> reader.allows(Repositories.entry(one.subject())))
+                .sorted(Comparator.comparing(RepositoryController::subject))
+                .toList();
+    }
+
+    /** All controllers, for the metrics. */
+    public List<RepositoryController> controllers() {
+        return running.values().stream().map(Running::controller).toList();
+    }
+
+    /** Fetches, applies and writes now, and returns when that is over. */
+    public RepositoryController sync(Principal principal, String name, boolean acceptRewrite) {
+        if (repositories(principal).stream().noneMatch(one -> one.subject().equals(name))) {
+            throw new Failure.NotFound("there is no repository " + name).asException();
+        }
+        if (acceptRewrite) {
+            requireAdministrator(principal, "accept a rewritten branch");
+        }
+        RepositoryController controller = controller(name);
+        try {
+            controller.sync(acceptRewrite).get(SYNC_WAIT.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException _) {
+            throw new Failure.Throttled("the repository " + name + " is still being worked on", Duration.ofSeconds(10))
+                    .asException();
+        }
+        // A commit may have changed the repository's own settings.
+        return services.authorities()
+                        .repositories()
+                        .named(name)
+                        .filter(now -> !now.equals(controller.settings()))
+                        .isPresent()
+                ? sync(principal, name, false)
+                : controller;
+    }
+
+    /**
+     * Has a repository fetched for a forge.
+     *
+     * @param knows whether the request proves that it knows a secret
+     */
+    public void webhook(String name, Predicate<String> knows) {
+        Optional<String> secret = services.authorities()
+                .repositories()
+                .named(name)
+                .map(RepositorySettings::webhookCredentials)
+                .filter(folder -> !folder.isEmpty())
+                .flatMap(this::webhookSecret);
+        if (secret.filter(knows).isEmpty()) {
+            throw new Failure.Unauthenticated("the request is not signed with the repository's webhook-secret")
+                    .asException();
+        }
+        var _ = controller(name).sync(false);
+    }
+
+    private Optional<String> webhookSecret(String folder) {
+        try {
+            return Optional.of(Files.readString(
+                                    services.credentials().resolve(folder).resolve("webhook-secret"))
+                            .strip())
+                    .filter(text -> !text.isEmpty());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    public Overrides.Entry override(Principal principal, TargetId target, Path path, String reason, Duration duration) {
+        Place place = overridden(principal, target, path);
+        if (!authority(target).owners(place.path()).contains(Owner.GIT)) {
+            throw new Failure.FailedPrecondition("Git owns nothing at " + path + " of target " + target).asException();
+        }
+        return services.authorities().overrides().begin(target, place, principal.subject(), reason, duration);
+    }
+
+    public void endOverride(Principal principal, TargetId target, Path path) {
+        services.authorities().overrides().end(target, overridden(principal, target, path));
+    }
+
+    private Place overridden(Principal principal, TargetId target, Path path) {
+        VisibleTarget visible = reads.read(principal, Action.READ, target);
+        requireAdministrator(principal, "override Git's authority");
+        if (path.hasWildcard() || visible.model().root().descendant(path).isEmpty()) {
+            throw new Failure.UnknownNode(
+                            path, "the model has no node " + path + "; leave out the keys to name all entries")
+                    .asException();
+        }
+        return new Place(visible.view().snapshot().canonical(path));
+    }
+
+    public String publicKey() {
+        return services.keys().current().publicKey();
+    }
+
+    /** The private keys open every secret of every target. */
+    public String sealingKeys(Principal principal) {
+        requireKeyHolder(principal);
+        return services.keys().export();
+    }
+
+    private void requireKeyHolder(Principal principal) {
+        requireAdministrator(principal, "read the sealing key");
+        if (!services.targets().all().stream()
+                .allMatch(view -> authorizer
+                        .decide(principal, Action.REVEAL, view.snapshot().target())
+                        .isEverything())) {
+            throw new Failure.Denied(
+                            principal.subject() + " may not reveal every secret, and so not read the sealing key")
+                    .asException();
+        }
+    }
+
+    public void addSealingKeys(Principal principal, List<Sealed.Key> keys) {
+        requireKeyHolder(principal); // whoever chooses the key can open what is sealed to it
+        services.keys().add(keys);
+    }
+
+    /** Restores a deployment. The request is decoded only if the principal may do that. */
+    public Recovery.Result recover(Principal principal, Supplier<Recovery.Request> request) {
+        requireAdministrator(principal, "recover a deployment");
+        requireKeyHolder(principal);
+        return new Recovery(services, planner, restoredBindings()).run(principal, request.get());
+    }
+
+    public RestoredBindings restoredBindings() {
+        return new RestoredBindings(services.store(), services.targets());
+    }
+
+    /** The targets that are not restored, each with the reason. A reason tells of repositories, so it is for those who may read them. */
+    public SortedMap<TargetId, String> unrestored(Principal principal) {
+        if (!authorizer.decide(principal, Action.READ, TargetId.SYSTEM).allows(Repositories.PATH)) {
+            return new TreeMap<>();
+        }
+        SortedMap<TargetId, String> all = services.unrestored().all();
+        all.keySet()
+                .removeIf(target -> services.targets().settings(target).isEmpty()
+                        || !authorizer.decide(principal, Action.READ, target).allowsAnything());
+        return all;
+    }
+
+    /** Has a target that is not restored sent to its backends and written back, as it is now. */
+    public void release(Principal principal, TargetId target) {
+        var _ = reads.read(principal, Action.READ, target);
+        requireAdministrator(principal, "release a target");
+        if (services.unrestored().reason(target).isEmpty()) {
+            throw new Failure.FailedPrecondition("target " + target + " does not wait for a release").asException();
+        }
+        services.unrestored().release(target);
+        authority(target).repository().ifPresent(repository -> {
+            var _ = controller(repository.name()).sync(false);
+        });
+    }
+
+    /** Whoever may change who owns what. */
+    private void requireAdministrator(Principal principal, String what) {
+        if (!authorizer.decide(principal, Action.ADMIN, TargetId.SYSTEM).isEverything()
+                || !authorizer.decide(principal, Action.WRITE, TargetId.SYSTEM).allows(Repositories.PATH)) {
+            throw new Failure.Denied(principal.subject() + " may not " + what).asException();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (watcher != null) {
+            watcher.close();
+        }
+        synchronized (this) {
+            supervisor = null;
+            running.values().forEach(one -> one.supervised().close());
+            running.clear();
+        }
+    }
+}

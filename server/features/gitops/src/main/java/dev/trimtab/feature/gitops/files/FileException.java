@@ -1,0 +1,36 @@
+package dev.trimtab.feature.gitops.files;
+
+import java.util.List;
+
+/** A file that cannot be used, with the line and the reason. */
+public final class FileException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final transient List<Fault> faults;
+
+    /**
+     * One thing that is wrong.
+     *
+     * @param file with the folder of its target
+     * @param line 0 if it is about no line
+     */
+    public record Fault(String file, int line, String reason) {
+        @Override
+        public String toString() {
+            return file + (line > 0 ? ", line " + line : "") + ": " + reason;
+        }
+    }
+
+    public FileException(List<Fault> faults) {
+        super(faults.getFirst() + (faults.size() > 1 ? "; and " + (faults.size() - 1) + " more" : ""));
+        this.faults = List.copyOf(faults);
+    }
+
+    public FileException(String file, int line, String reason) {
+        this(List.of(new Fault(file, line, reason)));
+    }
+
+    public List<Fault> faults() {
+        return faults;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.trimtab.feature.gitops.files;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathExpansion;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** What the files of a target would hold for its configuration in the server, as far as it is visible. Secrets are not sealed. */
+public record LiveFiles(VisibleTarget visible) {
+    private static final JsonWriter.Options STORED =
+            new JsonWriter.Options(false, false, Content.CONFIG, 0).withAnnotations();
+
+    /** All of a configuration, for the server itself. */
+    public static LiveFiles of(TargetSnapshot snapshot) {
+        return new LiveFiles(new VisibleTarget(TargetView.of(snapshot), Visibility.ALL));
+    }
+
+    public TargetId target() {
+        return visible.view().snapshot().target();
+    }
+
+    public SchemaNode root() {
+        return visible.model().root();
+    }
+
+    /** The top of each file, by its name. */
+    public SortedMap<String, Path> files() {
+        SortedMap<String, Path> files = new TreeMap<>(Map.of(Layout.REST, Path.ROOT));
+        Layout.lists(root()).forEach(list -> {
+            if (visible.view()
+                            .snapshot()
+                            .read(PathResolver.resolve(visible.model(), list.path())
+                                    .id())
+                            .orElse(null)
+                    instanceof MapNode entries) {
+                for (MapEntryNode entry : entries.body()) {
+                    Path path = list.path().parent().child(PathExpansion.element(list, entry.name()));
+                    if (visible.visibility().visible(path)) {
+                        files.put(Layout.file(root(), path), path);
+                    }
+                }
+            }
+        });
+        return files;
+    }
+
+    /** Whether nothing is configured. */
+    public boolean isEmpty() {
+        return files().size() == 1 && Objects.requireNonNull(read(Path.ROOT)).isEmpty();
+    }
+
+    /** Whether the reader may not see something that the model allows at or below a path. It says nothing of what is configured. */
+    public boolean hides(Path path) {
+        return root().descendant(path)
+                .map(schema -> hides(schema, path))
+                .orElseGet(() -> !visible.visibility().seesAllOf(path));
+    }
+
+    private boolean hides(SchemaNode schema, Path path) {
+        return !visible.visibility().seesAllOf(path)
+                && (Values.isLeaf(schema)
+                        || !visible.visibility().visible(path)
+                        || schema.children().stream()
+                                .filter(child -> child.config() && !child.name().startsWith("@"))
+                                .anyMatch(child -> hides(child, path.child(Values.name(child)))));
+    }
+
+    /** Whether a path names a leaf whose value is secret. */
+    public boolean isSecret(Path path) {
+        return root().descendant(path)
+                .filter(schema -> Values.isLeaf(schema) && schema.isSecret() && !schema.isKey())
+                .isPresent();
+    }
+
+    /** The content of the file with this top; null if there is no such entry. */
+    public @Nullable ObjectNode read(Path top) {
+        Instance at;
+        try {
+            at = PathResolver.logged(visible.model(), top);
+        } catch (FailureException _) {
+            return null; // a key that is no value of its type
+        }
+        NormalizedNode node = visible.view().snapshot().read(at.id()).orElse(null);
+        if (node == null || (!top.isRoot() && !visible.visibility().visible(top))) {
+            return top.isRoot() ? Values.object() : null;
+        }
+        VisibleTarget seen = top.isRoot() ? new VisibleTarget(visible.view(), withoutEntries()) : visible;
+        return Values.members(at.schema(), Values.parse(seen.json(new Match(at, node), STORED)));
+    }
+
+    private Visibility withoutEntries() {
+        return new Visibility() {
+            @Override
+            public boolean visible(Path path) {
+                return root().descendant(path).filter(Layout::isSplit).isEmpty()
+                        && visible.visibility().visible(path);
+            }
+
+            @Override
+            public boolean reveals(Path leaf) {
+                return visible.visibility().reveals(leaf);
+            }
+        };
+    }
+}

@@ -1,0 +1,18 @@
+package dev.trimtab.feature.gitops.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.model.Path;
+import java.util.Map;
+
+/**
+ * A file, read.
+ *
+ * @param top the entry that it has, or the root
+ * @param content in normal form, with the secrets opened
+ * @param sealed the ciphertext of each secret
+ */
+public record ParsedFile(Path top, ObjectNode content, Map<Path, Secret> sealed, String text) {
+    /** A secret in both forms. */
+    record Secret(JsonNode value, String sealed) {}
+}

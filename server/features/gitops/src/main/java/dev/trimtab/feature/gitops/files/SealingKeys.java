@@ -1,0 +1,142 @@
+package dev.trimtab.feature.gitops.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.document.Sealed;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The server's keys for secrets in files, in a record of the store. The first one seals; each opens. Thread-safe. */
+public final class SealingKeys {
+    private static final String RECORD = "git/sealing-keys";
+    private static final int KEYS_MAX = 16;
+
+    private final RecordStore store;
+    /** Keys that are only being tried: the store does not have them. */
+    private final List<Sealed.Key> added;
+
+    private volatile Parsed last = new Parsed(RecordChange.ABSENT, List.of());
+
+    private record Parsed(long version, List<Sealed.Key> keys) {}
+
+    public SealingKeys(RecordStore store) {
+        this(store, List.of());
+    }
+
+    private SealingKeys(RecordStore store, List<Sealed.Key> added) {
+        this.store = store;
+        this.added = List.copyOf(added);
+    }
+
+    /** These keys with others in front. Nothing is stored until somebody commits {@link #changes}. */
+    public SealingKeys with(List<Sealed.Key> more) {
+        return new SealingKeys(store, more);
+    }
+
+    /** What stores the keys that {@link #with} has added. */
+    public List<RecordChange> changes() {
+        if (added.isEmpty()) {
+            return List.of();
+        }
+        Parsed stored = stored();
+        List<Sealed.Key> next = afterAdded(stored.keys());
+        if (next.size() > KEYS_MAX) {
+            throw new Failure.FailedPrecondition("a server has at most " + KEYS_MAX + " sealing keys").asException();
+        }
+        return List.of(new RecordChange(
+                RECORD, stored.version(), Optional.of(text(next).getBytes(StandardCharsets.US_ASCII))));
+    }
+
+    /** The key that seals; it is made at its first use. */
+    public Sealed.Key current() {
+        return atLeastOne().getFirst();
+    }
+
+    private synchronized List<Sealed.Key> atLeastOne() {
+        List<Sealed.Key> keys = all();
+        if (!keys.isEmpty()) {
+            return keys;
+        }
+        add(List.of(Sealed.Key.random()));
+        return all();
+    }
+
+    private List<Sealed.Key> all() {
+        return added.isEmpty() ? stored().keys() : afterAdded(stored().keys());
+    }
+
+    private List<Sealed.Key> afterAdded(List<Sealed.Key> stored) {
+        Map<String, Sealed.Key> keys = new LinkedHashMap<>();
+        Stream.concat(added.stream(), stored.stream()).forEach(key -> keys.putIfAbsent(key.text(), key));
+        return List.copyOf(keys.values());
+    }
+
+    /** A recovery changes the record in its transaction, so the store is asked each time. */
+    private Parsed stored() {
+        Optional<StoredRecord> record = store.find(RECORD);
+        long version = record.map(StoredRecord::version).orElse(RecordChange.ABSENT);
+        Parsed known = last;
+        if (known.version() != version) {
+            known = new Parsed(
+                    version,
+                    record.map(one -> parse(new String(one.value(), StandardCharsets.US_ASCII)))
+                            .orElse(List.of()));
+            last = known;
+        }
+        return known;
+    }
+
+    /** Stores keys, all or none. The first one seals from now on; the earlier ones still open what was sealed to them. */
+    public synchronized void add(List<Sealed.Key> keys) {
+        if (!store.change(with(keys).changes())) {
+            throw new Failure.Unavailable("the sealing key", Duration.ofSeconds(1)).asException();
+        }
+    }
+
+    /** All private keys, one on each line. */
+    public String export() {
+        return text(atLeastOne());
+    }
+
+    /** Reads what {@link #export} gives; anything else is an {@link IllegalArgumentException}. */
+    public static List<Sealed.Key> parse(String text) {
+        return Stream.of(text.strip().split("\\s+")).map(Sealed.Key::parse).toList();
+    }
+
+    private static String text(List<Sealed.Key> keys) {
+        return keys.stream().map(key -> key.text() + "\n").collect(Collectors.joining());
+    }
+
+    String seal(TargetId target, Path leaf, JsonNode value) {
+        return current().seal(place(target, leaf), value.toString());
+    }
+
+    /** Empty if no key opens it at this place. */
+    Optional<JsonNode> open(TargetId target, Path leaf, String sealed) {
+        try {
+            return all().stream()
+                    .flatMap(key -> key.open(place(target, leaf), sealed).stream())
+                    .findFirst()
+                    .map(Values::parse);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // anybody can seal what is no JSON
+        }
+    }
+
+    private static Sealed.Place place(TargetId target, Path leaf) {
+        var place = new Sealed.Place(target.value());
+        leaf.elements().forEach(element -> place.descend(element.name(), element.keys()));
+        return place;
+    }
+}

@@ -1,0 +1,274 @@
+package dev.trimtab.feature.gitops.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.adapter.git.YamlText;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.Node;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The files of one target in a folder or a commit. They are read when they are asked for. */
+public final class TargetFiles {
+    private final TargetId target;
+    private final SchemaNode root;
+    private final TargetFolder folder;
+    private final Map<String, FileText> files;
+    private final SealingKeys keys;
+    private final Map<String, SchemaNode> lists = new HashMap<>();
+    private @Nullable Map<String, FileException.Fault> namesakes;
+
+    public TargetFiles(TargetId target, SchemaNode root, TargetFolder folder, SealingKeys keys) {
+        this.target = target;
+        this.root = root;
+        this.folder = folder;
+        this.files = folder.files();
+        this.keys = keys;
+        Layout.lists(root).forEach(list -> lists.put(Layout.folder(list), list));
+    }
+
+    /** What may be configuration and is not read. While there is any, a missing file is no evidence that its entry is gone. */
+    public List<FileException.Fault> unread() {
+        return Stream.concat(folder.links(lists.keySet()).stream(), folder.misnamed(lists.keySet()).stream())
+                .toList();
+    }
+
+    /** For whoever reads: throws a {@link FileException} with what is {@link #unread}. */
+    public void requireComplete() {
+        requireNone(unread());
+    }
+
+    /** For whoever writes: throws a {@link FileException} with the links and submodules that are in the way. */
+    public void requireNoLinks() {
+        requireNone(folder.links(lists.keySet()));
+    }
+
+    private static void requireNone(List<FileException.Fault> faults) {
+        if (!faults.isEmpty()) {
+            throw new FileException(faults);
+        }
+    }
+
+    /** Whether the files are known to configure nothing. */
+    public boolean isEmpty() {
+        if (!Set.of(Layout.REST).containsAll(names())) {
+            return false;
+        }
+        ParsedFile rest = readIfValid(Layout.REST);
+        return rest != null && rest.content().isEmpty();
+    }
+
+    public Set<String> names() {
+        return files.keySet();
+    }
+
+    /** The names of the files that are not the same in both. */
+    public Set<String> differingFrom(TargetFiles other) {
+        Set<String> names = new TreeSet<>(files.keySet());
+        names.addAll(other.files.keySet());
+        names.removeIf(name -> Objects.equals(id(name), other.id(name)));
+        return names;
+    }
+
+    /** Equal for equal texts; null if there is no such file. */
+    public @Nullable String id(String name) {
+        FileText file = files.get(name);
+        return file == null ? null : file.id();
+    }
+
+    /**
+     * One file; null if there is none. {@value Layout#REST} is always there.
+     *
+     * @throws FileException if it cannot be read, has another entry than its name says, or was only renamed to what is ignored
+     */
+    public @Nullable ParsedFile read(String name) {
+        FileText file = files.get(name);
+        boolean isRest = name.equals(Layout.REST);
+        if (file == null) {
+            requireGone(name);
+        }
+        if (file == null && !isRest) {
+            return null;
+        }
+        SchemaNode schema = isRest ? root : lists.get(name.substring(0, name.lastIndexOf('/') + 1));
+        if (schema == null) {
+            throw new FileException(
+                    target + "/" + name,
+                    0,
+                    "the model has no list for this file; a target has " + Layout.REST + " and the folders "
+                            + lists.keySet().stream().sorted().limit(20).toList());
+        }
+        try {
+            ParsedFile parsed = new FileParser(target, keys).parse(schema, text(file));
+            if (isRest) {
+                addContainers(root, parsed.content());
+            } else if (!Layout.file(root, parsed.top()).equals(name)) {
+                throw new DocumentException(
+                        1, "the file of " + parsed.top() + " must be named " + Layout.file(root, parsed.top()));
+            }
+            return parsed;
+        } catch (DocumentException e) {
+            throw new FileException(target + "/" + name, e.line(), e.reason());
+        }
+    }
+
+    private static String text(@Nullable FileText file) {
+        return file == null ? "{}" : file.text().get();
+    }
+
+    private void requireGone(String name) {
+        if (namesakes == null) {
+            namesakes = folder.namesakes();
+        }
+        FileException.Fault namesake = namesakes.get(name);
+        if (namesake != null) {
+            throw new FileException(List.of(namesake));
+        }
+    }
+
+    /** The same, but null for a file that cannot be read. */
+    public @Nullable ParsedFile readIfValid(String name) {
+        try {
+            return read(name);
+        } catch (FileException _) {
+            return null;
+        }
+    }
+
+    /** What the files have at a path; null if nothing. */
+    public @Nullable JsonNode value(Path path) {
+        ParsedFile file = root.descendant(path).isEmpty() ? null : read(Layout.file(root, path));
+        return file == null ? null : Values.at(root, file.top(), file.content(), path);
+    }
+
+    /** The file of an entry implies the presence containers above it. */
+    private void addContainers(SchemaNode schema, ObjectNode content) {
+        for (SchemaNode child : schema.children()) {
+            if (child.kind() == Kind.CONTAINER && Layout.lists(child).findAny().isPresent()) {
+                String below = Layout.folder(child);
+                ObjectNode inner =
+                        content.get(Values.name(child)) instanceof ObjectNode given ? given : Values.object();
+                addContainers(child, inner);
+                if (!inner.isEmpty()
+                        || (child.presence() && names().stream().anyMatch(name -> name.startsWith(below)))) {
+                    content.set(Values.name(child), inner);
+                }
+            }
+        }
+    }
+
+    /** Why the files are refused, each reason with the file and the line of its node. */
+    public List<FileException.Fault> faults(Failure failure, Path otherwise) {
+        return switch (failure) {
+            case Failure.Invalid invalid ->
+                invalid.violations().stream()
+                        .map(one -> fault(one.path(), one.toString()))
+                        .toList();
+            case Failure.Malformed(Path path, String message) when !path.isRoot() -> List.of(fault(path, message));
+            default -> List.of(fault(otherwise, failure.message()));
+        };
+    }
+
+    private FileException.Fault fault(Path path, String reason) {
+        String name = Layout.file(root, path);
+        ParsedFile file = files.containsKey(name) ? readIfValid(name) : null;
+        int line = 0;
+        if (file != null) {
+            Node node = DocumentReader.DEFAULT.one(file.text());
+            for (PathElement element : path.elements()
+                    .subList(file.top().elements().size(), path.elements().size())) {
+                Node next = below(node, element);
+                if (next == null) {
+                    break;
+                }
+                node = next;
+            }
+            line = node.line();
+        }
+        return new FileException.Fault(target + "/" + name, line, reason);
+    }
+
+    private static @Nullable Node below(Node node, PathElement element) {
+        Node member = node instanceof Node.Mapping mapping ? mapping.members().get(element.name()) : null;
+        if (element.keys().isEmpty() || !(member instanceof Node.Sequence list)) {
+            return member;
+        }
+        return list.items().stream()
+                .filter(item -> element.keys().entrySet().stream()
+                        .allMatch(key -> below(item, new PathElement(key.getKey())) instanceof Node.Scalar value
+                                && value.text().equals(key.getValue())))
+                .findFirst()
+                .orElse(member);
+    }
+
+    /**
+     * The text for a file's new content. An unchanged secret keeps its ciphertext. Where only scalars change, the old text keeps its
+     * comments and its layout.
+     */
+    public String text(Path top, ObjectNode content, @Nullable ParsedFile old) {
+        SchemaNode schema = root.descendant(top).orElseThrow();
+        JsonNode written = written(schema, top, Values.members(schema, content), old == null ? Map.of() : old.sealed());
+        return Optional.ofNullable(old)
+                .flatMap(
+                        file -> YamlPatch.of(file.text(), written(schema, top, file.content(), file.sealed()), written))
+                .orElseGet(() -> YamlText.of(written));
+    }
+
+    private JsonNode written(SchemaNode schema, Path path, JsonNode value, Map<Path, ParsedFile.Secret> known) {
+        if (Values.isLeaf(schema)) {
+            return schema.isSecret() && !schema.isKey()
+                    ? sealed(path, value, known.get(path))
+                    : readable(schema, value);
+        }
+        if (value.isArray()) {
+            return Values.array(value.valueStream()
+                    .map(entry -> written(
+                            schema, schema.hasSecrets() ? Values.entry(schema, path, entry) : path, entry, known))
+                    .toList());
+        }
+        ObjectNode members = Values.object();
+        value.forEachEntry((name, member) -> {
+            SchemaNode child = name.startsWith("@") ? null : schema.child(name);
+            members.set(name, child == null ? member : written(child, path.child(name), member, known));
+        });
+        return members;
+    }
+
+    private static JsonNode readable(SchemaNode leaf, JsonNode value) {
+        if (!Values.isLongNumber(leaf)) {
+            return value;
+        }
+        if (value.isArray()) {
+            return Values.array(
+                    value.valueStream().map(item -> readable(leaf, item)).toList());
+        }
+        return value.asText().matches("-?(0|[1-9]\\d*)(\\.\\d+)?")
+                ? DecimalNode.valueOf(new BigDecimal(value.asText()))
+                : value;
+    }
+
+    /** Somebody who sees only the mask leaves the secret as the file has it. */
+    private JsonNode sealed(Path path, JsonNode value, ParsedFile.@Nullable Secret known) {
+        if (known != null && (Merge.isMask(value) || Values.same(value, known.value()))) {
+            return TextNode.valueOf(known.sealed());
+        }
+        return Merge.isMask(value) ? value : TextNode.valueOf(keys.seal(target, path, value));
+    }
+}

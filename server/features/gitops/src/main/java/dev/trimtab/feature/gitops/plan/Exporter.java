@@ -1,0 +1,131 @@
+package dev.trimtab.feature.gitops.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.feature.gitops.files.FileException;
+import dev.trimtab.feature.gitops.files.FileText;
+import dev.trimtab.feature.gitops.files.LiveFiles;
+import dev.trimtab.feature.gitops.files.Merge;
+import dev.trimtab.feature.gitops.files.ParsedFile;
+import dev.trimtab.feature.gitops.files.SealingKeys;
+import dev.trimtab.feature.gitops.files.TargetFiles;
+import dev.trimtab.feature.gitops.files.TargetFolder;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Writes configurations as files. The same state gives the same bytes. Thread-safe. */
+public record Exporter(ReadService reads, SealingKeys keys) {
+    /**
+     * What an export gives.
+     *
+     * @param files by their paths, which begin with the folder of their target
+     * @param gone the earlier files of entries that no longer exist
+     * @param masked the targets with secrets that the reader may not reveal
+     * @param partial the targets of which the reader may not read everything
+     * @param skipped the earlier files that cannot be read, and stay as they are because they may have what the reader does not see
+     */
+    public record Export(
+            List<TargetId> targets,
+            SortedMap<String, String> files,
+            SortedSet<TargetId> masked,
+            List<TargetId> partial,
+            List<String> gone,
+            List<FileException.Fault> skipped) {}
+
+    /**
+     * Exports what somebody may read.
+     *
+     * @param named empty for all targets
+     * @param earlier files whose ciphertexts and comments are kept, and their values that the reader may not see
+     * @throws FileException if a link or a submodule is in the way
+     */
+    public Export export(Principal principal, List<TargetId> named, Map<String, FileText> earlier) {
+        List<VisibleTarget> targets = named.isEmpty()
+                ? reads.every(principal).stream()
+                        .filter(one -> !one.view().snapshot().target().equals(TargetId.SYSTEM)
+                                || one.visibility().seesAllOf(Path.ROOT))
+                        .toList()
+                : named.stream()
+                        .distinct()
+                        .map(target -> reads.read(principal, Action.READ, target))
+                        .toList();
+        Map<TargetId, TargetFolder> before = TargetFolder.byTarget(earlier);
+        var export = new Export(
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
+        for (VisibleTarget target : targets) {
+            var live = new LiveFiles(target);
+            add(live, before.getOrDefault(live.target(), TargetFolder.missing(live.target(), earlier)), export);
+        }
+        return export;
+    }
+
+    private void add(LiveFiles live, TargetFolder folder, Export export) {
+        var old = new TargetFiles(live.target(), live.root(), folder, keys);
+        old.requireNoLinks();
+        export.targets().add(live.target());
+        if (live.hides(Path.ROOT)) {
+            export.partial().add(live.target());
+        }
+        live.files().forEach((name, top) -> {
+            String text;
+            try {
+                text = text(live, top, old, name, export);
+            } catch (FileException e) {
+                export.skipped().addAll(e.faults());
+                text = Objects.requireNonNull(folder.files().get(name)).text().get();
+            }
+            export.files().put(live.target() + "/" + name, text);
+        });
+        for (String name : new TreeSet<>(old.names())) {
+            ParsedFile file = export.files().containsKey(live.target() + "/" + name) ? null : old.readIfValid(name);
+            if (file != null && live.visible().visibility().visible(file.top())) {
+                export.gone().add(live.target() + "/" + name);
+            }
+        }
+    }
+
+    /** Only somebody who sees all of a file may replace one that cannot be read; for others that is a {@link FileException}. */
+    private static String text(LiveFiles live, Path top, TargetFiles old, String name, Export export) {
+        ObjectNode content = Objects.requireNonNull(live.read(top));
+        boolean isMasked = live.root().hasSecrets() && content.toString().contains(Mask.JSON);
+        if (isMasked) {
+            export.masked().add(live.target());
+        }
+        if (!old.names().contains(name)) {
+            return old.text(top, content, null);
+        }
+        if (!isMasked && !live.hides(top)) {
+            return old.text(top, content, old.readIfValid(name));
+        }
+        ParsedFile file = Objects.requireNonNull(old.read(name));
+        var merge = new Merge(place ->
+                place.theirs() == null && !isSeen(live, place.path()) ? Merge.Choice.OURS : Merge.Choice.THEIRS);
+        JsonNode merged = merge.of(live.root().descendant(top).orElseThrow(), top, file.content(), null, content);
+        return old.text(top, (ObjectNode) Objects.requireNonNull(merged), file);
+    }
+
+    /** Whether the reader would see a node if it were there. A masked secret is shown without its annotations. */
+    private static boolean isSeen(LiveFiles live, Path path) {
+        Visibility visibility = live.visible().visibility();
+        return visibility.visible(path) && (!live.isSecret(path.parent()) || visibility.reveals(path.parent()));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.trimtab.feature.gitops.repository;
+
+import dev.trimtab.adapter.git.Remote;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.feature.gitops.files.FileException;
+import dev.trimtab.feature.gitops.settings.RepositorySettings;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Applies the commits of a branch, one after the other. Not thread-safe. */
+final class Follower {
+    /** Begins the subject of each transaction that comes from Git. */
+    static final String AUTHOR = "git:";
+
+    static final int SHOWN_MAX = 100;
+
+    private final Services services;
+    private final RepositorySettings repository;
+    private final Remote remote;
+    private final Writer writer;
+    private final List<String> signingKeys;
+    private List<FileException.Fault> faults = List.of();
+    private List<String> notApplied = List.of();
+    /** Whether the configuration may differ from files that have not changed. */
+    private boolean comparesAll = true;
+
+    Follower(Services services, RepositorySettings repository, Remote remote, Writer writer) {
+        this.services = services;
+        this.repository = repository;
+        this.remote = remote;
+        this.writer = writer;
+        this.signingKeys =
+                repository.follow() == null ? List.of() : repository.follow().signingKeys();
+    }
+
+    List<FileException.Fault> faults() {
+        return faults;
+    }
+
+    List<String> notApplied() {
+        return notApplied;
+    }
+
+    void compareAll() {
+        comparesAll = true;
+    }
+
+    /**
+     * Brings the position to {@code head}, which is empty if there is no such branch.
+     *
+     * @param retries whether targets that are behind are tried again without a new commit
+     * @throws BackendRefusedException if the branch has been rewritten or deleted
+     */
+    Position follow(Position from, String head, boolean retries) throws BackendException {
+        if (!from.commit.isEmpty() && (head.isEmpty() || !remote.leadsTo(from.commit, head))) {
+            throw new BackendRefusedException("the branch " + repository.branch()
+                    + (head.isEmpty() ? " is gone" : " was rewritten, and no longer has commit " + from.commit)
+                    + ". Nothing is applied or written until it is back, or 'trimtab git sync " + repository.name()
+                    + " --accept-rewrite'");
+        }
+        if (head.isEmpty()) {
+            if (!repository.writesBack()) {
+                throw new BackendRefusedException("the repository has no branch " + repository.branch());
+            }
+            return from;
+        }
+        Position position = from;
+        List<String> commits = from.commit.isEmpty() ? List.of(head) : remote.between(from.commit, head);
+        for (String commit : commits) {
+            position = apply(position, commit, true);
+        }
+        boolean isWaitedFor = !position.behind.isEmpty()
+                || !new UnreadTargets(services, repository).all().isEmpty();
+        return commits.isEmpty() && (comparesAll || (retries && isWaitedFor))
+                ? apply(position, head, !position.behind.isEmpty())
+                : position;
+    }
+
+    private Position apply(Position before, String commit, boolean isNew) throws BackendException {
+        boolean isTrusted = signingKeys.isEmpty() || (commit.equals(before.commit) && !before.isUnsigned);
+        Optional<String> problem = isTrusted ? Optional.empty() : remote.signatureProblem(commit, signingKeys);
+        if (problem.isPresent()) {
+            faults = List.of(new FileException.Fault("commit " + commit, 0, problem.get()));
+            Position after = before.copy();
+            services.targetsOf(repository).forEach(target -> after.leaveBehind(target, before, commit));
+            after.isUnsigned = true;
+            after.commit = commit;
+            after.save(services.store(), repository.name());
+            return after;
+        }
+        var catchUp = new CatchUp(
+                services, repository, remote, before, new Checkout(remote, services.keys(), commit), comparesAll);
+        CommitImport work = catchUp.run();
+        Position after = work.run(isNew);
+        comparesAll = false;
+        faults = work.faults().stream().limit(SHOWN_MAX).toList();
+        if (!commit.equals(before.commit)) {
+            notApplied = Stream.concat(catchUp.notApplied().stream(), work.notApplied().stream())
+                    .distinct()
+                    .limit(SHOWN_MAX)
+                    .toList();
+        }
+        work.contested().forEach(writer::repair);
+        before.behind.keySet().stream()
+                .filter(target -> !after.behind.containsKey(target))
+                .forEach(target -> writer.repair(new TargetId(target)));
+        return after;
+    }
+}

@@ -1,0 +1,85 @@
+package dev.trimtab.feature.gitops.repository;
+
+import dev.trimtab.adapter.git.GitSettings;
+import dev.trimtab.adapter.git.Remote;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.feature.gitops.files.FileException;
+import dev.trimtab.feature.gitops.files.SealingKeys;
+import dev.trimtab.feature.gitops.settings.RepositorySettings;
+import dev.trimtab.feature.rollouts.Resumption;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.jgit.util.FileUtils;
+
+/** The repositories that one recovery reads, each in a clone that {@link #close} deletes. Not thread-safe. */
+final class RecoverySources implements AutoCloseable {
+    private final Services services;
+    private final SealingKeys keys;
+    private final Path clones;
+    private final List<Remote> remotes = new ArrayList<>();
+    private final Map<String, Source> others = new HashMap<>();
+
+    /** What came of reading a repository. */
+    sealed interface Source {}
+
+    /** Its newest commit, and the rollouts that were under way. */
+    record Read(Checkout checkout, List<Resumption> rollouts) implements Source {}
+
+    /** Why it cannot be used. */
+    record Unread(String reason) implements Source {}
+
+    RecoverySources(Services services, SealingKeys keys) {
+        this.services = services;
+        this.keys = keys;
+        clones = services.clones().resolve("recovery-" + UUID.randomUUID());
+    }
+
+    /**
+     * Reads the newest commit of a branch.
+     *
+     * @param signingKeys one of which must have signed it; empty if it need not be signed
+     */
+    Read read(GitSettings git, List<String> signingKeys) throws BackendException {
+        Remote remote = services.open(git, git.credentials(), clones.resolve(Integer.toString(remotes.size())));
+        remotes.add(remote);
+        String head = remote.fetch()
+                .orElseThrow(() -> new BackendRefusedException("the repository has no branch " + git.branch()));
+        Optional<String> problem =
+                signingKeys.isEmpty() ? Optional.empty() : remote.signatureProblem(head, signingKeys);
+        if (problem.isPresent()) {
+            throw new BackendRefusedException("commit " + head + ": " + problem.get());
+        }
+        var checkout = new Checkout(remote, keys, head);
+        return new Read(checkout, RolloutProgress.read(checkout.all().get(RolloutProgress.FILE)));
+    }
+
+    /** A repository that {@code system} names; it is fetched once. */
+    Source of(RepositorySettings repository) {
+        return others.computeIfAbsent(repository.name(), _ -> {
+            RepositorySettings.Follow follow = repository.follow();
+            try {
+                return read(repository.git(), follow == null ? List.of() : follow.signingKeys());
+            } catch (BackendException | FileException | IllegalArgumentException e) {
+                return new Unread("the repository " + repository.name() + " cannot be read: " + e.getMessage());
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        remotes.forEach(Remote::close);
+        try {
+            FileUtils.delete(clones.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

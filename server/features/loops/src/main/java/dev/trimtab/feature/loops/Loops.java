@@ -1,0 +1,154 @@
+package dev.trimtab.feature.loops;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.changeset.ChangeSet;
+import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeSet;
+
+/** The control loops of a server, as people see them. Thread-safe. */
+public final class Loops {
+    private static final Duration CLEANING = Duration.ofMinutes(1);
+
+    private final SystemSection<SortedMap<String, Loop>> section;
+    private final RecordStore store;
+    private final Targets targets;
+    private final Authorizer authorizer;
+    private final ChangeSets changeSets;
+    private final InstantSource clock;
+    private final Refusals refusals;
+
+    /** A place that a loop must leave alone, because somebody has changed it. */
+    public record Hold(TargetId target, Path path, String by, Instant until) {}
+
+    public Loops(
+            RecordStore store, Targets targets, Authorizer authorizer, ChangeSets changeSets, InstantSource clock) {
+        this.section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "loops", Loop::parseAll);
+        this.store = store;
+        this.targets = targets;
+        this.authorizer = authorizer;
+        this.changeSets = changeSets;
+        this.clock = clock;
+        this.refusals = new Refusals(clock);
+    }
+
+    /** Puts the guard rails in force, and lets reviewers at the proposals. Called once, before any request. */
+    public void guard(TransactionService transactions) {
+        transactions.addCheck(new GuardRails(section, store, targets, changeSets, refusals));
+        changeSets.shareProposals(principal -> all().stream()
+                .filter(loop -> loop.isReviewedBy(principal))
+                .map(Loop::name)
+                .toList());
+    }
+
+    /** Removes what is kept of loops that are gone. */
+    public Controller cleaner() {
+        return Periodic.onLeader("loops", CLEANING, () -> {
+            Marks.removeUnused(store, () -> section.in(targets));
+            refusals.keepOnly(section.in(targets).keySet());
+        });
+    }
+
+    public boolean isLoop(Principal principal) {
+        return section.in(targets).containsKey(principal.subject());
+    }
+
+    /** In the order of their names, whoever may see them. */
+    public Collection<Loop> all() {
+        return Collections.unmodifiableCollection(section.in(targets).values());
+    }
+
+    /** A loop is seen by itself, by its reviewers, and by those who may read its entry in {@code system}. */
+    public List<Loop> all(Principal principal) {
+        PolicyDecision reader = authorizer.decide(principal, Action.READ, TargetId.SYSTEM);
+        return all().stream()
+                .filter(loop -> loop.name().equals(principal.subject())
+                        || loop.isReviewedBy(principal)
+                        || reader.allows(loop.path()))
+                .toList();
+    }
+
+    /** One loop; a hidden one is not found. */
+    public Loop require(Principal principal, String name) {
+        return all(principal).stream()
+                .filter(loop -> loop.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Failure.NotFound("loop " + name + " does not exist").asException());
+    }
+
+    /** The holds that are in force, at places that {@code principal} may read. */
+    public List<Hold> holds(Principal principal, Loop loop) {
+        List<Hold> holds = new ArrayList<>();
+        for (TargetId target : new TreeSet<>(loop.targets())) {
+            PolicyDecision reader = authorizer.decide(principal, Action.READ, target);
+            Marks.holds(store, loop, target).after(clock.instant().minus(loop.hold())).stream()
+                    .filter(mark -> reader.access(mark.path()) != PolicyDecision.Access.NONE)
+                    .forEach(mark -> holds.add(
+                            new Hold(target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
+        }
+        return holds;
+    }
+
+    /** Ends all holds of a loop. It is for those who may change its entry in {@code system}, and never for a loop. */
+    public void release(Principal principal, Loop loop) {
+        if (isLoop(principal)
+                || !authorizer
+                        .decide(principal, Action.WRITE, TargetId.SYSTEM)
+                        .allows(loop.path().child("hold"))) {
+            throw new Failure.Denied(principal.subject() + " may not release loop " + loop.name()).asException();
+        }
+        List<RecordChange> removals = loop.targets().stream()
+                .flatMap(target -> Marks.holds(store, loop, target).removal().stream())
+                .toList();
+        if (!removals.isEmpty() && !store.change(removals)) {
+            throw new Failure.FailedPrecondition(
+                            "somebody has just changed a leaf of the loop; look at it and try again")
+                    .asException();
+        }
+    }
+
+    /** Its newest refusals. They name places, so they are for itself and for those who may read all of its leaves. */
+    public List<Refusals.Refusal> refusals(Principal principal, Loop loop) {
+        boolean maySee = loop.name().equals(principal.subject())
+                || loop.targets().stream()
+                        .allMatch(target -> loop.rules().stream()
+                                .allMatch(rule -> authorizer
+                                        .decide(principal, Action.READ, target)
+                                        .allows(rule.leaves().path())));
+        return maySee ? refusals.of(loop.name()) : List.of();
+    }
+
+    public Refusals refusals() {
+        return refusals;
+    }
+
+    /** What waits for {@code principal} to review it. */
+    public List<ChangeSet> proposals(Principal principal, Loop loop) {
+        return loop.isReviewedBy(principal) ? changeSets.proposals(principal, loop.name()) : List.of();
+    }
+
+    /** How many proposals wait. */
+    public int waiting(Loop loop) {
+        return changeSets.waiting(loop.name());
+    }
+}

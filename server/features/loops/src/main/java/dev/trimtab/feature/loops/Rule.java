@@ -1,0 +1,70 @@
+package dev.trimtab.feature.loops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.read.LeafPattern;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a loop may change some leaves.
+ *
+ * @param values the only ones that it may set; empty for any
+ */
+record Rule(
+        String name,
+        LeafPattern leaves,
+        @Nullable BigDecimal min,
+        @Nullable BigDecimal max,
+        @Nullable BigDecimal maxStep,
+        List<String> values,
+        Duration minInterval) {
+    static Rule parse(JsonNode json) {
+        return new Rule(
+                json.path("name").asText(),
+                LeafPattern.parse(json.path("path").asText()),
+                Loop.number(json, "min"),
+                Loop.number(json, "max"),
+                Loop.number(json, "max-step"),
+                Loop.texts(json, "value").toList(),
+                Duration.ofSeconds(json.path("min-interval").asLong()));
+    }
+
+    boolean needsNumbers() {
+        return min != null || max != null || maxStep != null;
+    }
+
+    /** Refuses a value that is not allowed, or too far from the one before. */
+    void check(Loop loop, LeafChange change) {
+        String after = change.after();
+        if (!values.isEmpty()
+                && (after == null
+                        || values.stream().noneMatch(value -> LeafPattern.isSpelling(change.schema(), value, after)))) {
+            throw loop.refusal("value", name, change.path() + " may only be " + String.join(", ", values));
+        }
+        if (!needsNumbers()) {
+            return;
+        }
+        if (after == null || !LeafPattern.isNumber(change.schema())) {
+            throw loop.refusal("range", name, change.path() + " must stay a number");
+        }
+        var number = new BigDecimal(after);
+        if (min != null && number.compareTo(min) < 0) {
+            throw loop.refusal("range", name, change.path() + " may not be below " + min.toPlainString());
+        }
+        if (max != null && number.compareTo(max) > 0) {
+            throw loop.refusal("range", name, change.path() + " may not be above " + max.toPlainString());
+        }
+        if (maxStep != null) {
+            String before = change.before();
+            if (before == null) {
+                throw loop.refusal("step", name, change.path() + " has no value to step from");
+            }
+            if (number.subtract(new BigDecimal(before)).abs().compareTo(maxStep) > 0) {
+                throw loop.refusal(
+                        "step", name, change.path() + " may change by at most " + maxStep.toPlainString() + " at once");
+            }
+        }
+    }
+}

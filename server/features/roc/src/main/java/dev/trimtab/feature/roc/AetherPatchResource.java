@@ -1,0 +1,174 @@
+package dev.trimtab.feature.roc;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.data.OtherVersionWrites;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.api.rest.node.Configurations;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * {@code PATCH /aether-roc-api}: many objects of several targets in one transaction, in the form that Aether's users know.
+ *
+ * <p>The body has {@code default-target}, {@code Updates}, {@code Deletes} and {@code Extensions}. A member of Updates and Deletes is
+ * called by a top-level node and its model's version, {@code site-2.1.0}; an object goes to the default target, or to the one that
+ * its {@code additionalProperties/enterprise-id} names. Deletes come before updates.
+ */
+public final class AetherPatchResource {
+    private static final String UNDEFINED = "undefined";
+    private static final Set<String> MEMBERS = Set.of("default-target", "Updates", "Deletes", "Extensions");
+    /** Those that say nothing any more are read and left alone. */
+    private static final Set<String> EXTENSIONS = Set.of(
+            "transaction-strategy-111",
+            "change-name-100",
+            "model-version-101",
+            "model-type-102",
+            "transaction-info-110");
+
+    private final Configurations configurations;
+    private final OtherVersionWrites writes;
+    private final Changes changes;
+    private final RestSettings settings;
+
+    public AetherPatchResource(Configurations configurations, Changes changes, RestSettings settings) {
+        this.configurations = configurations;
+        this.writes = new OtherVersionWrites(configurations, changes);
+        this.changes = changes;
+        this.settings = settings;
+    }
+
+    public void patch(Context ctx, Principal principal) {
+        JsonNode body = Json.read(ctx.bodyAsBytes());
+        requireKnown(body, MEMBERS, "the patch");
+        JsonNode extensions = body.path("Extensions");
+        requireKnown(extensions, EXTENSIONS, "Extensions");
+        WriteOptions options = options(ctx, extensions);
+        Map<TargetId, ModelId> versions = new HashMap<>();
+        Map<TargetId, AetherPatch> patches = patches(principal, body, versions);
+        List<Operation> operations = patches.values().stream()
+                .flatMap(patch -> patch.operations().stream())
+                .toList();
+        var request = new Changes.Request(principal, operations, Map.of(), options);
+        patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request, versions));
+        changes.answer(ctx, principal, writes.commit(request, versions), options, 200);
+    }
+
+    /** What is wrong with identifiers is told with everything else that is wrong, which a dry run finds. */
+    private void failIfInvalid(
+            TargetId target, List<Violation> identifiers, Changes.Request request, Map<TargetId, ModelId> versions) {
+        if (identifiers.isEmpty()) {
+            return;
+        }
+        List<Violation> violations = new ArrayList<>(identifiers);
+        try {
+            writes.commit(request.dryRun(), versions);
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Invalid(TargetId other, var found) && other.equals(target)) {
+                violations.addAll(found);
+            }
+        }
+        throw new Failure.Invalid(target, violations).asException();
+    }
+
+    private static void requireKnown(JsonNode object, Set<String> known, String where) {
+        if (!object.isObject() && !object.isMissingNode()) {
+            throw Json.malformed(where + " is no JSON object");
+        }
+        object.fieldNames().forEachRemaining(name -> {
+            if (!known.contains(name)) {
+                throw Json.malformed("'" + name + "' is unknown in " + where + "; known are " + known);
+            }
+        });
+    }
+
+    /** Strategy 1 is synchronous; the change's name is its comment. */
+    private WriteOptions options(Context ctx, JsonNode extensions) {
+        WriteOptions options = WriteOptions.of(ctx, settings);
+        if (options.comment().isEmpty()) {
+            options = options.commented(extensions.path("change-name-100").asText(""));
+        }
+        boolean synchronous = extensions.path("transaction-strategy-111").asInt(0) == 1;
+        return synchronous && options.patience().isEmpty() ? options.waiting(settings.waitDefault()) : options;
+    }
+
+    /** @param versions gets the version that the objects of a target are written for, if the target has another one */
+    private Map<TargetId, AetherPatch> patches(Principal principal, JsonNode body, Map<TargetId, ModelId> versions) {
+        Map<TargetId, LoadedModel> models = new HashMap<>();
+        String fallback = body.path("default-target").asText("");
+        Map<TargetId, AetherPatch> patches = new LinkedHashMap<>();
+        for (String part : List.of("Deletes", "Updates")) {
+            for (Map.Entry<String, JsonNode> element : body.path(part).properties()) {
+                JsonNode value = element.getValue();
+                for (JsonNode object : value.isArray() ? value : List.of(value)) {
+                    TargetId target = target(object, fallback);
+                    LoadedModel model =
+                            models.computeIfAbsent(target, _ -> model(principal, target, element.getKey(), versions));
+                    AetherPatch patch = patches.computeIfAbsent(target, _ -> new AetherPatch(target, model.id()));
+                    SchemaNode node = element(model, element.getKey());
+                    if (part.equals("Deletes")) {
+                        patch.delete(node, object);
+                    } else {
+                        patch.update(node, object);
+                    }
+                }
+            }
+        }
+        return patches;
+    }
+
+    /** The first element for a target says which version all of them are written for. */
+    private LoadedModel model(Principal principal, TargetId target, String element, Map<TargetId, ModelId> versions) {
+        VisibleTarget own = configurations.present(principal, target);
+        Predicate<ModelId> named = model -> element.endsWith("-" + model.version());
+        Optional<VisibleTarget> other = named.test(own.model().id())
+                ? Optional.empty()
+                : configurations.versions().show(own, named);
+        other.ifPresent(shown -> versions.put(target, shown.model().id()));
+        return other.orElse(own).model();
+    }
+
+    private static TargetId target(JsonNode object, String fallback) {
+        String name = AetherPatch.targetOf(object.path(AetherPatch.ADDITIONAL), fallback);
+        if (name.isEmpty()) {
+            throw Json.malformed("an object has no target: neither default-target nor enterprise-id is given");
+        }
+        if (name.equals(UNDEFINED)) {
+            var violation =
+                    new Violation(Path.ROOT, "target", UNDEFINED, "the enterprise-id cannot be 'undefined'", null);
+            throw new Failure.Invalid(new TargetId(UNDEFINED), List.of(violation)).asException();
+        }
+        return ModelRequest.target(name);
+    }
+
+    /** {@code site-2.1.0}: a node at the top of the target's model, and the version that the client writes for. */
+    private static SchemaNode element(LoadedModel model, String name) {
+        int dash = name.lastIndexOf('-');
+        SchemaNode node = dash < 0 ? null : model.root().child(name.substring(0, dash));
+        if (node == null || !name.substring(dash + 1).equals(model.id().version())) {
+            throw Json.malformed("'" + name + "' is no node and version of the target's model " + model.id());
+        }
+        return node;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.trimtab.feature.roc;
+
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.http.RestServices;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.model.ApiDocuments;
+import dev.trimtab.api.rest.model.CommonApi;
+import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.engine.failure.Failure;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The routes of Aether's ROC. Each is there twice: at the root, and below {@link NodeUrls#ROC}, where answers have the forms that ROC's
+ * generated clients expect.
+ */
+public final class RocRoutes {
+    private static final Map<String, String> DOCUMENTS = Map.of(
+            "aether-top-level-openapi3.yaml", CommonApi.URL,
+            "aether-2.0.0-openapi3.yaml", "/openapi/aether/v2.0.x.json",
+            "aether-2.1.0-openapi3.yaml", "/openapi/aether/v2.1.x.json");
+
+    private RocRoutes() {}
+
+    /**
+     * Called before the routes of the models, which would take some of these.
+     *
+     * @param patch the patch of many objects
+     * @param targets lists their names
+     * @param nodes the handlers of the nodes of a model
+     */
+    public static void add(
+            ResourceRoutes routes,
+            SessionResource session,
+            RestServices services,
+            Handler patch,
+            Handler targets,
+            Map<HandlerType, Handler> nodes) {
+        var transactions = new RocTransactions(services.history(), services.backends());
+        var documents = new ApiDocuments(services.models());
+        for (String base : List.of("", NodeUrls.ROC)) {
+            routes.add(
+                    base + "/aether-roc-api",
+                    Map.of(HandlerType.PATCH, base.isEmpty() ? patch : RocTransactions.answeringId(patch)));
+            routes.get(base + "/targets", targets);
+            routes.get(base + "/transactions", session.known(transactions::list));
+            routes.post(
+                    base + "/sdcore/synchronize/{service}", session.administers(new RocSynchronize(services)::post));
+            routes.get(
+                    base + "/spec",
+                    session.known((ctx, _) -> document(ctx, documents, "aether-top-level-openapi3.yaml")));
+            routes.get(
+                    base + "/spec/{document}",
+                    session.known((ctx, _) -> document(ctx, documents, ctx.pathParam("document"))));
+            DOCUMENTS
+                    .keySet()
+                    .forEach(name ->
+                            routes.get(base + "/" + name, session.known((ctx, _) -> document(ctx, documents, name))));
+        }
+        Map<HandlerType, Handler> ofRoc = new HashMap<>(nodes);
+        ofRoc.replaceAll((method, handler) -> method.equals(HandlerType.GET) || method.equals(HandlerType.OPTIONS)
+                ? handler
+                : RocTransactions.answeringId(handler));
+        routes.add(NodeUrls.ROC + "/aether/{version}/{target}", ofRoc);
+        routes.add(NodeUrls.ROC + "/aether/{version}/{target}/<path>", ofRoc);
+    }
+
+    private static void document(Context ctx, ApiDocuments documents, String name) {
+        Query.of(ctx, Set.of());
+        String url = DOCUMENTS.get(name);
+        if (url == null) {
+            throw new Failure.NotFound(
+                            "there is no document " + name + "; there are " + new TreeSet<>(DOCUMENTS.keySet()))
+                    .asException();
+        }
+        boolean wantsYaml = String.valueOf(ctx.header("Accept")).contains("yaml");
+        documents.send(ctx, wantsYaml ? url.replaceFirst("json$", "yaml") : url);
+    }
+}

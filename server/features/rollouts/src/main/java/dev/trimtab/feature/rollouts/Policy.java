@@ -1,0 +1,92 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** @param entry of {@code /rollout-policy}; a missing node for a deployment without one */
+record Policy(JsonNode entry) {
+    private static final int READY_TIMEOUT_SECONDS = 600;
+    private static final int DAYS_OF_WEEK = 7;
+
+    /** The members of a group, or else a share of all clusters. */
+    record WaveRule(String name, String group, int percent) {}
+
+    List<WaveRule> waves() {
+        return entry.isMissingNode()
+                ? List.of(new WaveRule("first", "", 10), new WaveRule("second", "", 25))
+                : entry.path("wave")
+                        .valueStream()
+                        .map(wave -> new WaveRule(
+                                wave.path("name").asText(),
+                                wave.path("group").asText(),
+                                wave.path("percent").asInt()))
+                        .toList();
+    }
+
+    Duration readyTimeout() {
+        return Duration.ofSeconds(entry.path("ready-timeout").asLong(READY_TIMEOUT_SECONDS));
+    }
+
+    Duration soakTime() {
+        return Duration.ofSeconds(entry.path("soak-time").asLong());
+    }
+
+    int maxFailed() {
+        return entry.path("max-failed").asInt();
+    }
+
+    int maxAbsent() {
+        return entry.path("max-absent").asInt();
+    }
+
+    /** As the workflow reads it, with the seconds that a condition has. */
+    ObjectNode gate() {
+        ObjectNode gate = JsonNodeFactory.instance
+                .objectNode()
+                .put("timeout", readyTimeout().toSeconds());
+        entry.path("gate").properties().forEach(kind -> gate.set(kind.getKey(), kind.getValue()));
+        return gate;
+    }
+
+    /** When the next window opens; empty if a wave may start now. */
+    Optional<Instant> closedUntil(Instant now) {
+        return entry.path("window")
+                .valueStream()
+                .map(window -> opening(window, now))
+                .min(Comparator.naturalOrder())
+                .filter(now::isBefore);
+    }
+
+    /** The start of the first occurrence that has not ended. */
+    private static Instant opening(JsonNode window, Instant now) {
+        ZoneId zone = ZoneId.of(window.path("time-zone").asText("UTC"));
+        LocalTime start = LocalTime.parse(window.path("start").asText());
+        LocalTime end = LocalTime.parse(window.path("end").asText());
+        List<DayOfWeek> days = window.path("day")
+                .valueStream()
+                .map(day -> DayOfWeek.valueOf(day.asText().toUpperCase(Locale.ROOT)))
+                .toList();
+        LocalDate today = LocalDate.ofInstant(now, zone);
+        return today.minusDays(1)
+                .datesUntil(today.plusDays(DAYS_OF_WEEK + 1))
+                .filter(day -> days.isEmpty() || days.contains(day.getDayOfWeek()))
+                .filter(day -> now.isBefore(day.plusDays(end.isBefore(start) ? 1 : 0)
+                        .atTime(end)
+                        .atZone(zone)
+                        .toInstant()))
+                .map(day -> day.atTime(start).atZone(zone).toInstant())
+                .findFirst()
+                .orElseThrow();
+    }
+}

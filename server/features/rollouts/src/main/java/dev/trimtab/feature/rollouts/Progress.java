@@ -1,0 +1,202 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.Problem;
+import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Instance;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A rollout as people see it: its instance, and how its clusters are now. */
+public final class Progress {
+    private final Instance instance;
+    private final @Nullable Rollout rollout;
+    private final JsonNode memo;
+
+    public enum Status {
+        RUNNING,
+        PAUSED,
+        CATCHING_UP,
+        GOING_BACK,
+        /** A step could not be done or undone; somebody has to decide. */
+        FAILED,
+        COMPLETED,
+        ROLLED_BACK,
+        /** Ended by somebody, without going back. */
+        ABORTED
+    }
+
+    public enum WaveStatus {
+        PENDING,
+        DEPLOYING,
+        SOAKING,
+        GATE,
+        DONE,
+        /** The rollout stopped in this wave. */
+        STOPPED,
+        ROLLED_BACK
+    }
+
+    public enum Standing {
+        PENDING,
+        UPDATING,
+        READY,
+        /** It has the version and is not healthy, but has not been counted as failed. */
+        UNHEALTHY,
+        FAILED,
+        HELD,
+        ABSENT,
+        ROLLED_BACK,
+        /** Somebody else has changed its version since, or it has left the deployment. */
+        REPLACED
+    }
+
+    /** A cluster in its wave; {@code live} is null if it cannot be read. */
+    public record Member(
+            String name,
+            Standing standing,
+            String message,
+            @Nullable Cluster live) {}
+
+    public record Wave(String name, WaveStatus status, List<Member> clusters) {}
+
+    public Progress(Instance instance) {
+        this.instance = instance;
+        this.rollout = Rollout.of(instance.state().context()).orElse(null);
+        State.Pending pending = instance.state().pending();
+        this.memo = pending != null && pending.effect() instanceof Effect.Call call
+                ? call.memo()
+                : MissingNode.getInstance();
+    }
+
+    public Instance instance() {
+        return instance;
+    }
+
+    /** Empty until the plan is made. */
+    public Optional<Rollout> rollout() {
+        return Optional.ofNullable(rollout);
+    }
+
+    /** A member of the request: target, deployment or version. */
+    public String requested(String name) {
+        return instance.state().input().path(name).asText();
+    }
+
+    boolean isFinished() {
+        return rollout != null && rollout.isFinished();
+    }
+
+    public Status status() {
+        return switch (instance.state().status()) {
+            case RUNNING -> {
+                if (instance.pause() != null) {
+                    yield Status.PAUSED;
+                }
+                if (instance.state().undoing()) {
+                    yield Status.GOING_BACK;
+                }
+                yield isFinished() ? Status.CATCHING_UP : Status.RUNNING;
+            }
+            case FAILED -> Status.FAILED;
+            case COMPLETED -> Status.COMPLETED;
+            case COMPENSATED -> Status.ROLLED_BACK;
+            case CANCELLED -> isFinished() ? Status.COMPLETED : Status.ABORTED;
+        };
+    }
+
+    /** Why it has stopped or goes back. */
+    public Optional<String> message() {
+        return Optional.ofNullable(instance.state().problem())
+                .map(Problem::toString)
+                .or(() -> rollout().map(Rollout::problem));
+    }
+
+    /** @param deployment null if it cannot be read */
+    List<Wave> waves(@Nullable Deployment deployment) {
+        if (rollout == null) {
+            return List.of();
+        }
+        Map<String, String> failed = new HashMap<>(rollout.failed());
+        failed.putAll(HealthCheck.failed(memo));
+        List<Wave> waves = new ArrayList<>();
+        for (Rollout.Wave wave : rollout.waves()) {
+            WaveStatus status = status(rollout, waves.size() + 1);
+            List<Member> members = new ArrayList<>();
+            for (String name : wave.clusters()) {
+                Cluster live =
+                        deployment == null ? null : deployment.cluster(name).orElse(null);
+                String failure = failed.get(name);
+                members.add(
+                        failure == null
+                                ? member(name, standing(rollout, status, name, live), live)
+                                : new Member(name, Standing.FAILED, failure, live));
+            }
+            waves.add(new Wave(wave.name(), status, members));
+        }
+        return waves;
+    }
+
+    private WaveStatus status(Rollout rollout, int wave) {
+        State state = instance.state();
+        if (wave > rollout.wave()) {
+            return WaveStatus.PENDING;
+        }
+        if (rollout.isFinished()) {
+            return WaveStatus.DONE;
+        }
+        if (wave < rollout.wave()) {
+            return state.undoing() ? WaveStatus.ROLLED_BACK : WaveStatus.DONE;
+        }
+        if (state.undoing() || state.status() != State.Status.RUNNING) {
+            return WaveStatus.STOPPED;
+        }
+        if (rollout.stage() == Rollout.Stage.DEPLOYING) {
+            return memo.has("soakEnds") ? WaveStatus.SOAKING : WaveStatus.DEPLOYING;
+        }
+        State.Pending pending = state.pending();
+        return pending != null
+                        && pending.effect() instanceof Effect.Call call
+                        && call.function().startsWith("rollout.")
+                ? WaveStatus.DONE
+                : WaveStatus.GATE;
+    }
+
+    private Standing standing(Rollout rollout, WaveStatus wave, String name, @Nullable Cluster live) {
+        Rollout.Skip skipped = rollout.skipped().get(name);
+        if (wave == WaveStatus.PENDING) {
+            return live == null
+                    ? Standing.PENDING
+                    : live.skip().map(Progress::standing).orElse(Standing.PENDING);
+        }
+        if (live != null && live.wanted().equals(rollout.version()) && status() != Status.ROLLED_BACK) {
+            return switch (live.health()) {
+                case "unknown" -> Standing.ABSENT;
+                case "ready", "progressing" -> live.isReady() ? Standing.READY : Standing.UPDATING;
+                default -> Standing.UNHEALTHY;
+            };
+        }
+        if (skipped != null) {
+            return standing(live == null ? skipped : live.skip().orElse(skipped));
+        }
+        return instance.state().undoing() ? Standing.ROLLED_BACK : Standing.REPLACED;
+    }
+
+    private static Standing standing(Rollout.Skip skip) {
+        return skip == Rollout.Skip.HELD ? Standing.HELD : Standing.ABSENT;
+    }
+
+    private static Member member(String name, Standing standing, @Nullable Cluster live) {
+        String message = live == null
+                ? ""
+                : standing == Standing.HELD ? Objects.requireNonNullElse(live.hold(), "") : live.reason();
+        return new Member(name, standing, message, live);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What another server needs to go on with a rollout.
+ *
+ * @param healthyWave the last wave that was ready and has soaked; 0 if none has
+ * @param previous the versions that clusters had of their own before their wave
+ * @param paused the reason; null if it is not paused
+ */
+public record Resumption(
+        String target,
+        String deployment,
+        String version,
+        boolean downgrade,
+        @JsonProperty("healthy-wave") int healthyWave,
+        List<Rollout.Wave> waves,
+        SortedMap<String, Rollout.Skip> skipped,
+        SortedMap<String, String> previous,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String paused) {
+    public Resumption {
+        if (Stream.of(target, deployment, version, waves, skipped, previous).anyMatch(Objects::isNull)
+                || healthyWave < 0
+                || healthyWave > waves.size()) {
+            throw new IllegalArgumentException("a member is missing, or healthy-wave is none of the waves");
+        }
+    }
+
+    /** Empty for a rollout that has ended, goes back or only catches up. */
+    public static Optional<Resumption> of(Progress progress) {
+        Instance.Pause pause = progress.instance().pause();
+        boolean isOpen = !progress.instance().state().undoing()
+                && (progress.status() == Progress.Status.RUNNING || progress.status() == Progress.Status.PAUSED);
+        return progress.rollout()
+                .filter(rollout -> isOpen && !rollout.isFinished())
+                .map(rollout -> {
+                    int healthy = Math.max(
+                            rollout.resumed(),
+                            rollout.stage() == Rollout.Stage.GATE ? rollout.wave() : rollout.wave() - 1);
+                    SortedMap<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());
+                    if (healthy < rollout.wave()) { // they have joined a wave that is not healthy yet
+                        rollout.joined().forEach(name -> skipped.put(name, Rollout.Skip.ABSENT));
+                    }
+                    skipped.keySet().retainAll(Set.copyOf(rollout.clusters(healthy)));
+                    return new Resumption(
+                            rollout.target(),
+                            rollout.deployment(),
+                            rollout.version(),
+                            rollout.downgrade(),
+                            healthy,
+                            rollout.waves(),
+                            skipped,
+                            new TreeMap<>(rollout.previous()),
+                            pause == null ? null : pause.reason());
+                });
+    }
+
+    public static JsonNode json(List<Resumption> all) {
+        return Rollout.JSON.valueToTree(all);
+    }
+
+    /** Reads what {@link #json} gives; anything else is an {@link IllegalArgumentException}. */
+    public static List<Resumption> all(JsonNode json) {
+        return Rollout.JSON.convertValue(json, new TypeReference<>() {});
+    }
+
+    /** The clusters of the healthy waves that have got the version. */
+    Set<String> updated() {
+        return waves.stream()
+                .limit(healthyWave)
+                .flatMap(wave -> wave.clusters().stream())
+                .filter(name -> !skipped.containsKey(name))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Takes the version from the clusters of the wave that was not healthy yet, and makes sure that the others have it.
+     *
+     * @param own the version that a cluster has of its own in the files; empty if it has none
+     */
+    public List<Operation> operations(Function<Path, Optional<String>> own) {
+        var change = new VersionChange(target, 0, deployment);
+        Set<String> updated = updated();
+        waves.stream().flatMap(wave -> wave.clusters().stream()).forEach(name -> {
+            String before = previous.get(name);
+            if (updated.contains(name)) {
+                change.pin(name, version, downgrade);
+            } else if (own.apply(change.own(name).child("version"))
+                            .filter(version::equals)
+                            .isPresent()
+                    && !version.equals(before)) {
+                change.unpinVersion(name);
+                if (before != null) {
+                    change.pin(name, before, false);
+                }
+            }
+        });
+        return Configurations.operations(change.effect(""));
+    }
+
+    /** The plan of the rollout that goes on. The clusters of the healthy waves must have the version: nothing else is skipped. */
+    Rollout continuing(Rollout plan, Deployment present) {
+        if (!present.clusters(updated()).allMatch(cluster -> cluster.wanted().equals(plan.version()))) {
+            throw new Failure.FailedPrecondition("the clusters of the healthy waves do not have the version")
+                    .asException();
+        }
+        return new Rollout(
+                plan.target(),
+                plan.deployment(),
+                plan.version(),
+                plan.from(),
+                plan.downgrade(),
+                plan.sources(),
+                waves,
+                healthyWave,
+                Rollout.Stage.DEPLOYING,
+                Map.of(),
+                skipped,
+                List.of(),
+                previous,
+                null,
+                healthyWave);
+    }
+}

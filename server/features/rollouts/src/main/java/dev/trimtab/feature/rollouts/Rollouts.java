@@ -1,0 +1,151 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.Workflows;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Rollouts for people. Each is an instance of the workflow {@code rollout}, and has its rights. Thread-safe. */
+public final class Rollouts {
+    public static final String WORKFLOW = "rollout";
+
+    private final Workflows workflows;
+    private final ReadService reads;
+    private final TransactionService transactions;
+    private final InstantSource clock;
+
+    /** What to roll out; {@code downgrade} says that a lower version is meant. */
+    public record Request(String target, String deployment, String version, boolean downgrade) {}
+
+    public Rollouts(Workflows workflows, ReadService reads, TransactionService transactions, InstantSource clock) {
+        this.workflows = workflows;
+        this.reads = reads;
+        this.transactions = transactions;
+        this.clock = clock;
+    }
+
+    /**
+     * Starts a rollout. An earlier one of the deployment that only waits for skipped clusters ends.
+     *
+     * @param key an idempotency key; null for none
+     * @return empty if the key stands for another request
+     * @throws FailureException if the model would refuse the version on a cluster, or another rollout is under way
+     */
+    public Optional<Progress> start(Principal principal, Request request, @Nullable String key) {
+        workflows.requireStartable(principal, WORKFLOW);
+        if (key == null || !workflows.hasStarted(principal, key)) {
+            List<Progress> open = list(principal, request.target(), request.deployment()).stream()
+                    .filter(earlier -> earlier.instance().ended() == null)
+                    .toList();
+            for (Progress earlier : open) {
+                if (!earlier.isFinished()) {
+                    throw new Failure.FailedPrecondition(
+                                    "the rollout " + earlier.instance().id() + " of '" + request.deployment()
+                                            + "' has not ended; wait for it, or abort it")
+                            .asException();
+                }
+            }
+            validate(principal, request);
+            open.forEach(earlier -> workflows.cancel(
+                    principal, earlier.instance().id(), false, "a rollout of " + request.version() + " takes over"));
+        }
+        JsonNode input = Rollout.JSON.valueToTree(request);
+        return (key == null
+                        ? Optional.of(workflows.start(principal, WORKFLOW, null, input))
+                        : workflows.startOnce(key, principal, WORKFLOW, null, input))
+                .map(Progress::new);
+    }
+
+    /** Goes on with a rollout of another server, whose configuration has been restored. */
+    public Progress resume(Principal principal, Resumption from) {
+        ObjectNode input = Rollout.JSON.valueToTree(
+                new Request(from.target(), from.deployment(), from.version(), from.downgrade()));
+        Instance started =
+                workflows.start(principal, WORKFLOW, null, input.set("resume", Rollout.JSON.valueToTree(from)));
+        return new Progress(from.paused() == null ? started : workflows.pause(principal, started.id(), from.paused()));
+    }
+
+    /** Tries the version on all clusters at once, so that the last wave is not the first to be refused. */
+    private void validate(Principal principal, Request request) {
+        Deployment deployment = deployment(principal, request.target(), request.deployment());
+        Planner.plan(request.target(), deployment, request.version(), request.downgrade());
+        VersionChange change = deployment.change();
+        deployment.clusters().stream()
+                .filter(cluster -> cluster.hold() == null)
+                .forEach(cluster -> change.pin(cluster, request.version(), request.downgrade()));
+        List<Operation> operations = Configurations.operations(change.effect(""));
+        if (!operations.isEmpty()) {
+            transactions.commit(new Command(principal, operations, "", "", Map.of(), true));
+        }
+    }
+
+    private Deployment deployment(Principal principal, String target, String name) {
+        return new Deployment(reads.read(principal, Action.READ, Configurations.target(target)), name, clock.instant());
+    }
+
+    /** The newest first; null for any target or deployment. */
+    public List<Progress> list(Principal principal, @Nullable String target, @Nullable String deployment) {
+        return workflows.instances(principal, instance -> instance.workflow().equals(WORKFLOW)).stream()
+                .map(Progress::new)
+                .filter(one -> target == null || one.requested("target").equals(target))
+                .filter(one -> deployment == null || one.requested("deployment").equals(deployment))
+                .toList();
+    }
+
+    /** One rollout; a hidden one is not found. */
+    public Progress require(Principal principal, String id) {
+        return workflows
+                .instances(
+                        principal,
+                        instance ->
+                                instance.id().equals(id) && instance.workflow().equals(WORKFLOW))
+                .stream()
+                .findFirst()
+                .map(Progress::new)
+                .orElseThrow(() -> new Failure.NotFound("there is no rollout " + id).asException());
+    }
+
+    /** With the clusters as {@code principal} may read them. */
+    public List<Progress.Wave> waves(Principal principal, Progress progress) {
+        try {
+            return progress.waves(
+                    deployment(principal, progress.requested("target"), progress.requested("deployment")));
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.NotFound || e.failure() instanceof Failure.Denied) {
+                return progress.waves(null);
+            }
+            throw e;
+        }
+    }
+
+    public Progress pause(Principal principal, String id, String reason) {
+        require(principal, id);
+        return new Progress(workflows.pause(principal, id, reason));
+    }
+
+    /** Ends a pause, or does the step again at which the rollout has failed. */
+    public Progress resume(Principal principal, String id) {
+        boolean hasFailed = require(principal, id).status() == Progress.Status.FAILED;
+        return new Progress(hasFailed ? workflows.retry(principal, id) : workflows.resume(principal, id));
+    }
+
+    /** A rollout that only waits for skipped clusters does not go back: it stops waiting. */
+    public Progress abort(Principal principal, String id, boolean goBack, String reason) {
+        boolean isFinished = require(principal, id).isFinished();
+        return new Progress(workflows.cancel(principal, id, goBack && !isFinished, reason));
+    }
+}

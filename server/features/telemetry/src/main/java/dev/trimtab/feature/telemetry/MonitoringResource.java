@@ -1,0 +1,95 @@
+package dev.trimtab.feature.telemetry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.metrics.Metrics;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.RestServices;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.feature.telemetry.dial.ScrapeTarget;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import io.javalin.http.Context;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** What Prometheus, and a proxy in front of it, ask the server. */
+record MonitoringResource(RestServices services) {
+    /** nginx has 4 KiB for all headers of an answer. */
+    private static final int ENTERPRISES_CHARS_MAX = 3000;
+
+    /** {@code GET /metrics}. Its labels name targets, workflows, loops and dials. */
+    void metrics(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        PolicyDecision reader = services.authorizer().decide(principal, Action.READ, TargetId.SYSTEM);
+        if (!reader.allows(Path.parse("/system/targets"))) {
+            throw new Failure.Denied(principal.subject()
+                            + " may not read the metrics; they need the right to read /system/targets")
+                    .asException();
+        }
+        ctx.header("Cache-Control", "no-store")
+                .contentType(Metrics.CONTENT_TYPE)
+                .result(services.telemetry().instruments().metrics().scrape());
+    }
+
+    /** {@code GET /api/v1/service-discovery}, in the form of Prometheus' {@code http_sd_configs}. */
+    void discovery(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        ArrayNode groups = Json.array();
+        for (VisibleTarget target : services.reads().all(principal, Action.READ)) {
+            for (ScrapeTarget scraped : services.telemetry().dials().scrapeTargets(target)) {
+                ObjectNode group = groups.addObject();
+                group.putArray("targets").add(scraped.address());
+                scraped.labels().forEach(group.putObject("labels")::put);
+            }
+        }
+        ctx.header("Cache-Control", "no-store").contentType(Media.JSON.type()).result(Json.bytes(groups));
+    }
+
+    /**
+     * {@code GET /api/v1/proxy-auth}, for nginx's {@code auth_request}. An empty list is refused, since a proxy may take it for no
+     * restriction.
+     */
+    void proxyAuth(Context ctx, Principal principal) {
+        String wanted =
+                Objects.requireNonNullElse(Query.of(ctx, Set.of("enterprise")).text("enterprise"), "");
+        List<String> enterprises = new ArrayList<>();
+        for (VisibleTarget target : services.reads().all(principal, Action.READ)) {
+            TargetId id = target.view().snapshot().target();
+            if (!id.equals(TargetId.SYSTEM)
+                    && (wanted.isEmpty() || id.value().equals(wanted))
+                    && services.telemetry()
+                            .dials()
+                            .areVisible(target, services.authorizer().decide(principal, Action.READ, id))) {
+                enterprises.add(id.value());
+            }
+        }
+        String header = String.join(",", enterprises);
+        if (header.isEmpty() || header.length() > ENTERPRISES_CHARS_MAX) {
+            throw new Failure.Denied(principal.subject()
+                            + (header.isEmpty()
+                                    ? " may not see the measurements of any such enterprise"
+                                    : " may see more enterprises than a header holds; name one with ?enterprise="))
+                    .asException();
+        }
+        ctx.header(
+                        "X-Trimtab-User",
+                        URLEncoder.encode(principal.subject(), UTF_8).replace("%40", "@"))
+                .header("X-Trimtab-Enterprises", header);
+        ObjectNode body = Json.object().put("name", principal.subject());
+        enterprises.forEach(body.putArray("enterprises")::add);
+        SessionResource.answer(ctx, body);
+    }
+}

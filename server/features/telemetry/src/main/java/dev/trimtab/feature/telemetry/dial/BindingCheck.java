@@ -1,0 +1,84 @@
+package dev.trimtab.feature.telemetry.dial;
+
+import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses a new or changed dial or scrape that no version of its model could ever give a value. */
+record BindingCheck(SystemSection<Bindings> section, Models models) implements WriteCheck {
+    @Override
+    public List<RecordChange> check(WriteCheck.Write write) {
+        Candidate.Part system = write.parts().get(TargetId.SYSTEM);
+        if (system == null) {
+            return List.of();
+        }
+        Bindings before = section.in(write.system());
+        Bindings after = section.in(system.tip().getRootNode().dataAfter());
+        List<Violation> violations = new ArrayList<>();
+        after.dials().stream()
+                .filter(dial -> !before.dials().contains(dial))
+                .forEach(dial -> problem(dial.leaf(), Dial::canShow, "a config false number or boolean", dial.setting())
+                        .ifPresent(problem -> violations.add(violation("dial", dial.leaf(), problem))));
+        after.scrapes().stream()
+                .filter(scrape -> !before.scrapes().contains(scrape))
+                .forEach(scrape -> problem(scrape.leaf(), leaf -> !leaf.isSecret(), "a leaf that is not secret", null)
+                        .ifPresent(problem -> violations.add(violation("scrape", scrape.leaf(), problem))));
+        if (!violations.isEmpty()) {
+            throw new Failure.Invalid(TargetId.SYSTEM, violations).asException();
+        }
+        return List.of();
+    }
+
+    private Optional<String> problem(
+            LabelledLeaf bound, Predicate<SchemaNode> fits, String wanted, @Nullable LeafPattern setting) {
+        List<LoadedModel> versions = models.all().stream()
+                .map(ServedModel::model)
+                .filter(model -> !model.id().equals(SystemModel.ID)
+                        && bound.in(model).filter(fits).isPresent())
+                .toList();
+        if (versions.isEmpty()) {
+            return Optional.of("no version of model " + bound.model() + " has " + wanted + " at " + bound.leaves());
+        }
+        return Stream.concat(bound.labels().values().stream(), Stream.ofNullable(setting))
+                .filter(other -> versions.stream()
+                        .noneMatch(model -> other.in(model)
+                                .filter(leaf -> !leaf.isSecret()
+                                        && isBeside(leaf, bound.in(model).orElseThrow()))
+                                .isPresent()))
+                .findFirst()
+                .map(other ->
+                        other + " is no leaf of the list entries that " + bound.leaves() + " is in, or is secret");
+    }
+
+    /** Whether each instance of {@code bound} has one instance of {@code other}. */
+    private static boolean isBeside(SchemaNode other, SchemaNode bound) {
+        return Stream.iterate(other, Objects::nonNull, SchemaNode::parent)
+                .filter(node -> node.kind() == SchemaNode.Kind.LIST)
+                .allMatch(list -> list.path().contains(bound.path()));
+    }
+
+    private static Violation violation(String list, LabelledLeaf bound, String message) {
+        Path entry = Path.parse("/system/telemetry").child(new PathElement(list, Map.of("name", bound.name())));
+        return new Violation(entry, "binding", null, message, null);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.trimtab.feature.telemetry.dial;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+
+/** Polls Prometheus once for each dial, however many targets there are, and shows the values as state of the targets. See ADR 65. */
+final class DialReader implements Controller {
+    /** In the place of a backend's name, which has no parentheses. */
+    private static final String REPORTER = "(dials)";
+    /** How soon a change of the dials or of a target's entries takes effect. */
+    private static final Duration TICK = Duration.ofMillis(500);
+
+    private static final int PROBLEM_MAX = 1024;
+
+    private final SystemSection<Bindings> section;
+    private final Targets targets;
+    private final Prometheus prometheus;
+    private final InstantSource clock;
+    private final Map<TargetId, DialValues> shown = new HashMap<>();
+    private volatile Map<Dial, Reading> readings = Map.of();
+    private Bindings polled = new Bindings(null, List.of(), List.of());
+    private Map<String, String> states = Map.of();
+    private Instant due = Instant.MIN;
+
+    DialReader(SystemSection<Bindings> section, Targets targets, Prometheus prometheus, InstantSource clock) {
+        this.section = section;
+        this.targets = targets;
+        this.prometheus = prometheus;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "dials";
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
+    @Override
+    public Thread.Builder thread() {
+        return Thread.ofPlatform().daemon();
+    }
+
+    Reading of(Dial dial) {
+        return readings.getOrDefault(dial, Reading.none(clock.instant()));
+    }
+
+    @Override
+    public void run(Controller.Context context) throws InterruptedException {
+        do {
+            Bindings bindings = section.in(targets);
+            if (!bindings.dials().isEmpty() || !readings.isEmpty()) {
+                boolean isDue = !bindings.equals(polled) || !clock.instant().isBefore(due);
+                if (isDue) {
+                    poll(bindings);
+                }
+                show(isDue);
+                showStates();
+            }
+            context.succeeded();
+        } while (context.sleep(TICK));
+    }
+
+    private void poll(Bindings bindings) {
+        Instant now = clock.instant();
+        Bindings.Source source = bindings.source();
+        Map<Dial, Reading> next = new ConcurrentHashMap<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            bindings.dials()
+                    .forEach(dial ->
+                            threads.execute(() -> next.put(dial, of(dial).next(dial, source, prometheus, now))));
+        }
+        readings = next;
+        polled = bindings;
+        due = source == null ? Instant.MAX : now.plus(source.interval()).minus(TICK.dividedBy(2));
+    }
+
+    private void show(boolean hasNews) {
+        for (TargetId target : List.copyOf(shown.keySet())) {
+            LoadedModel model = requireNonNull(shown.get(target)).model();
+            if (targets.find(target).filter(view -> view.model().equals(model)).isEmpty()) {
+                targets.show(target, REPORTER, model, null, clock.instant());
+                shown.remove(target);
+            }
+        }
+        for (TargetView view : targets.all()) {
+            TargetId target = view.snapshot().target();
+            DialValues before = shown.get(target);
+            boolean isChanged =
+                    before == null || before.transaction() != view.snapshot().transaction();
+            if (hasNews || isChanged) {
+                DialValues now = DialValues.of(view, readings);
+                boolean hadValues = before != null && !before.values().isEmpty();
+                if ((hadValues || !now.values().isEmpty())
+                        && (isChanged || !requireNonNull(before).values().equals(now.values()))) {
+                    targets.show(target, REPORTER, now.model(), now.tree(), clock.instant());
+                }
+                shown.put(target, now);
+            }
+        }
+    }
+
+    private void showStates() {
+        Map<String, String> now = new HashMap<>();
+        readings.forEach((dial, reading) -> now.put(dial.name(), state(dial, reading)));
+        List<Edit> edits = new ArrayList<>();
+        states.forEach((name, state) -> {
+            if (!state.equals(now.get(name))) {
+                edits.add(new Edit.Delete(entry(name), "{}"));
+            }
+        });
+        now.forEach((name, state) -> {
+            if (!state.equals(states.get(name))) {
+                edits.add(new Edit.Put(entry(name).child("state"), state, null));
+            }
+        });
+        if (!edits.isEmpty()) {
+            targets.report(TargetId.SYSTEM, edits, clock.instant());
+        }
+        states = now;
+    }
+
+    private static Path entry(String dial) {
+        return Path.parse("/system/telemetry").child(new PathElement("dial", Map.of("name", dial)));
+    }
+
+    private String state(Dial dial, Reading reading) {
+        ObjectNode state = JsonNodeFactory.instance
+                .objectNode()
+                .put("trimtab-system:status", reading.status().name().toLowerCase(Locale.ROOT))
+                .put(
+                        "trimtab-system:since",
+                        reading.since().truncatedTo(ChronoUnit.SECONDS).toString())
+                .put(
+                        "trimtab-system:values",
+                        shown.values().stream().mapToInt(one -> one.count(dial)).sum());
+        String problem =
+                shown.values().stream().anyMatch(one -> one.overflowing().contains(dial))
+                        ? "values that the leaf's type cannot hold are left out"
+                        : reading.problem().replaceAll("\\p{Cntrl}", " ");
+        if (!problem.isEmpty()) {
+            state.put("trimtab-system:last-error", problem.substring(0, Math.min(problem.length(), PROBLEM_MAX)));
+        }
+        return state.toString();
+    }
+}

@@ -1,0 +1,214 @@
+package dev.trimtab.feature.telemetry.dial;
+
+import dev.trimtab.core.authz.PathRule;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.workflow.runtime.Login;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The measurements of targets, for those who may read their leaves. Thread-safe. */
+public final class Dials implements AutoCloseable {
+    /** Most range queries at a time. */
+    private static final int HISTORIES_MAX = 16;
+
+    private static final int POINTS = 120;
+
+    private final SystemSection<Bindings> section;
+    private final Targets targets;
+    private final Prometheus prometheus;
+    private final DialReader reader;
+    private final InstantSource clock;
+    private final Semaphore histories = new Semaphore(HISTORIES_MAX);
+
+    /** How the last reading of a dial went. */
+    public enum Status {
+        OK,
+        UNAVAILABLE,
+        FAILED
+    }
+
+    /**
+     * One instance of a dial.
+     *
+     * @param value the last that is known, as the leaf's type has it; null if Prometheus has had none
+     * @param time when that was read
+     * @param setting that it is drawn against; null if there is none, or the reader may not see it
+     */
+    public record Measurement(
+            String dial,
+            Path path,
+            SchemaNode leaf,
+            Status status,
+            @Nullable String value,
+            Instant time,
+            LeafPattern.@Nullable Found setting) {}
+
+    public record Point(Instant time, double value) {}
+
+    public Dials(Targets targets, Login.Source logins, InstantSource clock) {
+        this.section = Bindings.section(targets);
+        this.targets = targets;
+        this.prometheus = new Prometheus(logins);
+        this.reader = new DialReader(section, targets, prometheus, clock);
+        this.clock = clock;
+    }
+
+    /** Reads the dials for as long as it runs. */
+    public Controller reader() {
+        return reader;
+    }
+
+    /** Refuses dials and scrapes that do not fit their models. */
+    public WriteCheck check(Models models) {
+        return new BindingCheck(section, models);
+    }
+
+    /** By the names of the dials. */
+    public Map<String, Status> statuses() {
+        return section.in(targets).dials().stream()
+                .collect(Collectors.toMap(Dial::name, dial -> reader.of(dial).status()));
+    }
+
+    private Stream<Dial> of(VisibleTarget target) {
+        return section.in(targets).dials().stream()
+                .filter(dial ->
+                        dial.leaf().in(target.model()).filter(Dial::canShow).isPresent());
+    }
+
+    /** The labels are found with all of the target, as they are for the leaves themselves. */
+    private static Stream<LabelledLeaf.Labelled> instances(Dial dial, VisibleTarget target, Path place) {
+        return !dial.leaf().leaves().overlaps(place)
+                ? Stream.empty()
+                : dial.leaf().instances(new VisibleTarget(target.view(), Visibility.ALL), place).stream()
+                        .filter(one -> new LeafPattern(place).overlaps(one.path())
+                                && target.visibility().visible(one.path()));
+    }
+
+    /**
+     * Those at and below a place.
+     *
+     * @param inLists whether also those in the lists below it
+     */
+    public Stream<Measurement> below(VisibleTarget target, Path place, boolean inLists) {
+        return of(target)
+                .filter(dial ->
+                        inLists || !hasListBelow(dial.leaf().in(target.model()).orElseThrow(), place))
+                .flatMap(dial -> instances(dial, target, place).map(one -> measurement(dial, target, one)));
+    }
+
+    private static boolean hasListBelow(SchemaNode leaf, Path place) {
+        return Stream.iterate(leaf, Objects::nonNull, SchemaNode::parent)
+                .anyMatch(node -> node.kind() == SchemaNode.Kind.LIST
+                        && node.path().elements().size() > place.elements().size());
+    }
+
+    private Measurement measurement(Dial dial, VisibleTarget target, LabelledLeaf.Labelled instance) {
+        SchemaNode leaf = dial.leaf().in(target.model()).orElseThrow();
+        Reading reading = reader.of(dial);
+        return new Measurement(
+                dial.name(),
+                instance.path(),
+                leaf,
+                reading.status(),
+                Optional.ofNullable(reading.samples().get(instance.labels()))
+                        .flatMap(sample -> Dial.value(leaf, sample))
+                        .map(leaf.type()::canonical)
+                        .orElse(null),
+                reading.time(),
+                Optional.ofNullable(dial.setting())
+                        .flatMap(setting -> setting.beside(instance.path()).values(target).stream()
+                                .findFirst())
+                        .orElse(null));
+    }
+
+    /**
+     * About {@value #POINTS} values of one instance, up to now. Prometheus is asked for them.
+     *
+     * @throws FailureException with {@code NotFound} if the leaf is no dial or is hidden, {@code Unavailable} if Prometheus does not answer
+     */
+    public List<Point> history(VisibleTarget target, Path leaf, Duration span) {
+        for (Dial dial : of(target).toList()) {
+            Optional<LabelledLeaf.Labelled> instance = instances(dial, target, leaf)
+                    .filter(one -> one.path().equals(leaf))
+                    .findFirst();
+            if (instance.isPresent()) {
+                return history(dial, instance.get().labels(), span);
+            }
+        }
+        throw new Failure.NotFound("there is no dial at " + leaf).asException();
+    }
+
+    private List<Point> history(Dial dial, Map<String, String> labels, Duration span) {
+        if (!histories.tryAcquire()) {
+            throw new Failure.Throttled("too many histories are being read", Duration.ofSeconds(1)).asException();
+        }
+        try {
+            Instant now = clock.instant();
+            Duration step = Duration.ofSeconds(Math.max(1, span.toSeconds() / POINTS));
+            return prometheus
+                    .range(section.in(targets).source(), dial.queryFor(labels), now.minus(span), now, step)
+                    .valueStream()
+                    .filter(series -> dial.identify(series).equals(labels))
+                    .flatMap(series -> series.path("values").valueStream())
+                    .filter(pair -> Reading.number(pair).isPresent())
+                    .map(pair -> new Point(
+                            Instant.ofEpochSecond(pair.path(0).asLong()),
+                            Reading.number(pair).orElseThrow()))
+                    .toList();
+        } catch (Prometheus.QueryException e) {
+            throw (e.isOfQuery()
+                            ? new Failure.FailedPrecondition("the query of dial " + dial.name() + " does not work")
+                            : new Failure.Unavailable("Prometheus", Duration.ofSeconds(10)))
+                    .asException();
+        } finally {
+            histories.release();
+        }
+    }
+
+    /**
+     * Whether a reader may be given every series with a target's label: it may read the target as a whole, with exceptions at most, and
+     * no exception hides a dial.
+     */
+    public boolean areVisible(VisibleTarget target, PolicyDecision decision) {
+        boolean readsWhole = decision.isEverything()
+                || decision.grants().stream()
+                        .flatMap(grant -> grant.rules().stream())
+                        .anyMatch(rule -> rule.effect() == PathRule.Effect.ALLOW
+                                && rule.path().isRoot());
+        return readsWhole
+                && of(target)
+                        .allMatch(dial -> decision.allows(dial.leaf().leaves().path()));
+    }
+
+    /** What Prometheus is to scrape of a target, as far as the reader sees it. */
+    public List<ScrapeTarget> scrapeTargets(VisibleTarget target) {
+        return section.in(targets).scrapes().stream()
+                .flatMap(scrape -> ScrapeTarget.of(scrape, target))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        prometheus.close();
+    }
+}

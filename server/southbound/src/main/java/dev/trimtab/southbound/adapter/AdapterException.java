@@ -1,0 +1,12 @@
+package dev.trimtab.southbound.adapter;
+
+/** An adapter cannot be loaded or started; the message says why, for whoever configures it. */
+public final class AdapterException extends Exception {
+    AdapterException(String message) {
+        super(message);
+    }
+
+    AdapterException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

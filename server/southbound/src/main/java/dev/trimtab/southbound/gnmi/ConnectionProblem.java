@@ -1,0 +1,70 @@
+package dev.trimtab.southbound.gnmi;
+
+import dev.trimtab.core.target.ConnectionSettings;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Says why there is no connection to a backend, and what to do about it. */
+final class ConnectionProblem {
+    private ConnectionProblem() {}
+
+    static String of(String address, ConnectionSettings settings, Status status) {
+        String place = address + ", port " + settings.port();
+        Throwable cause = status.getCause();
+        if (has(UnknownHostException.class, cause)) {
+            return "the name " + address + " is not known";
+        }
+        if (has(NotSslRecordException.class, cause)) {
+            return place + " does not speak TLS; if that is meant to be, set connection/tls to false";
+        }
+        if (has(CertificateExpiredException.class, cause)) {
+            return place + " has a certificate that has expired";
+        }
+        if (has(CertPathBuilderException.class, cause)) {
+            return place + " has a certificate that is signed by nobody whom this server trusts;"
+                    + " its authority belongs into the file ca.crt of connection/credentials";
+        }
+        if (has(CertificateException.class, cause)) {
+            return place + " has a certificate for another name; if that is meant to be, set connection/tls-name";
+        }
+        if (has(SSLException.class, cause)) {
+            return isTimeout(cause)
+                    ? place + " takes the connection and then does not answer"
+                    : place
+                            + " ends the TLS handshake; it may want a certificate from this server, in connection/credentials";
+        }
+        if (has(ConnectException.class, cause)) {
+            return isTimeout(cause)
+                    ? place + " does not answer within "
+                            + settings.connectTimeout().toSeconds() + " s"
+                    : place + " takes no connections: nothing listens there, or the network is in the way";
+        }
+        String why = status.getDescription() == null ? status.getCode().name() : status.getDescription();
+        return "no connection to " + place + ": " + why;
+    }
+
+    private static boolean isTimeout(@Nullable Throwable cause) {
+        for (Throwable one = cause; one != null; one = one.getCause()) {
+            if (String.valueOf(one.getMessage()).contains("timed out")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean has(Class<? extends Throwable> kind, @Nullable Throwable cause) {
+        for (Throwable one = cause; one != null; one = one.getCause()) {
+            if (kind.isInstance(one)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

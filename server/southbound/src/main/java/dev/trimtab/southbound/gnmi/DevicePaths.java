@@ -1,0 +1,112 @@
+package dev.trimtab.southbound.gnmi;
+
+import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.core.target.DeviceProfile;
+import dev.trimtab.core.target.DeviceProfile.ModuleNames;
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.proto.gnmi.Encoding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Paths as one device wants them, and as it answers with them.
+ *
+ * @param model the target's present one; empty once the target is removed
+ */
+record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<LoadedModel>> model) {
+
+    /** Empty where the device wants no target. Some devices take an empty prefix for one with another origin than the paths'. */
+    Optional<dev.trimtab.proto.gnmi.Path> prefix() {
+        String name = Objects.requireNonNullElse(profile.targetName(), target.value());
+        return name.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        dev.trimtab.proto.gnmi.Path.newBuilder().setTarget(name).build());
+    }
+
+    Encoding encoding() {
+        return Encoding.valueOf(profile.encoding().name());
+    }
+
+    /** The path itself, or for a root that the device lacks, those nodes at the top that are wanted. */
+    List<Path> parts(Path path, Predicate<SchemaNode> wanted) {
+        return profile.lacks(path)
+                ? top().stream().filter(wanted).map(SchemaNode::path).toList()
+                : List.of(path);
+    }
+
+    /** Whether an empty answer is worth asking again with the origin {@code openconfig}. */
+    boolean mayWantOrigin() {
+        return profile.origin().isEmpty() && !profile.lacksRoot();
+    }
+
+    private List<SchemaNode> top() {
+        return model.get().stream()
+                .flatMap(loaded -> loaded.root().children().stream())
+                .filter(node -> !Annotations.isAt(node.path()))
+                .toList();
+    }
+
+    /** The node of the model at a path; empty if it has none. */
+    Optional<SchemaNode> schema(Path path) {
+        return model.get().flatMap(loaded -> loaded.root().descendant(path));
+    }
+
+    dev.trimtab.proto.gnmi.Path encode(Path path) {
+        return GnmiPaths.encode(profile.moduleNames() == ModuleNames.NONE ? path : qualified(path), profile.origin());
+    }
+
+    private Path qualified(Path path) {
+        List<PathElement> elements = new ArrayList<>(path.elements());
+        SchemaNode parent = model.get().map(LoadedModel::root).orElse(null);
+        for (int i = 0; i < elements.size() && parent != null; i++) {
+            SchemaNode node = parent.child(elements.get(i).name());
+            if (node != null
+                    && (i == 0
+                            || (profile.moduleNames() == ModuleNames.RFC7951
+                                    && !node.module().equals(parent.module())))) {
+                elements.set(
+                        i, new PathElement(node.qualifiedName(), elements.get(i).keys()));
+            }
+            parent = node;
+        }
+        return new Path(elements);
+    }
+
+    /**
+     * The path in an answer. Devices name origins of their own, and leave out the module of the first element or give it as the origin.
+     *
+     * @param asked the root if it is not known
+     */
+    Path decode(dev.trimtab.proto.gnmi.Path prefix, dev.trimtab.proto.gnmi.Path path, Path asked) {
+        Path told = GnmiPaths.decode(plain(prefix), plain(path));
+        if (told.isRoot() || !profile.lacksRoot()) {
+            return told;
+        }
+        List<PathElement> elements = new ArrayList<>(told.elements());
+        PathElement first = elements.getFirst();
+        Stream.concat(
+                        Stream.of(prefix.getOrigin(), path.getOrigin()).map(origin -> origin + ":" + first.name()),
+                        asked.elements().stream().limit(1).map(PathElement::name))
+                .flatMap(name -> schema(Path.ROOT.child(new PathElement(name))).stream())
+                .filter(node -> node.name().equals(first.name()))
+                .findFirst()
+                .ifPresent(node -> elements.set(0, new PathElement(PathResolver.pathName(node), first.keys())));
+        return new Path(elements);
+    }
+
+    private static dev.trimtab.proto.gnmi.Path plain(dev.trimtab.proto.gnmi.Path path) {
+        return path.toBuilder().clearOrigin().clearTarget().build();
+    }
+}

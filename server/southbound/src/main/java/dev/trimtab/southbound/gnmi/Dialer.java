@@ -1,0 +1,23 @@
+package dev.trimtab.southbound.gnmi;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import java.util.List;
+
+/** Opens channels to one backend. Thread-safe. */
+interface Dialer extends AutoCloseable {
+    /** To be tried in turn. */
+    List<String> addresses();
+
+    /** A channel that does not connect yet. */
+    ManagedChannel open(String address) throws DialException;
+
+    /** A channel for what the backend reports. */
+    ManagedChannel openForReports(String address) throws DialException;
+
+    /** What is wrong when a call fails in this way, in words for whoever configures the target. */
+    String explain(String address, Status status);
+
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,192 @@
+package dev.trimtab.southbound.gnmi;
+
+import com.google.common.util.concurrent.FutureCallback;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.MoreExecutors;
+import dev.trimtab.proto.gnmi.CapabilityRequest;
+import dev.trimtab.proto.gnmi.CapabilityResponse;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import io.grpc.Channel;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a connection to one backend: tries its addresses in turn until one answers, and begins again when it is lost. Each time the
+ * channel becomes ready is a new session.
+ *
+ * <p>Thread-safe.
+ */
+final class GnmiConnection implements AutoCloseable {
+    /** gRPC's own back-off goes up to two minutes; a backend that is back should not wait that long. */
+    private static final long RETRY_MILLIS = 1000;
+
+    private static final long RETRY_MILLIS_MAX = 5000;
+
+    private final Dialer dialer;
+    private final Runnable onSession;
+    private @Nullable ManagedChannel channel;
+    /** For what the backend reports; null while nobody wants to know. */
+    private @Nullable ManagedChannel reports;
+
+    private String address = "";
+    private long sessions;
+    /** Tries since the last session. */
+    private int tries;
+
+    private boolean closed;
+    private volatile long session;
+    private volatile String problem = "";
+
+    /** @param onSession called after each change of {@link #session} or {@link #problem} */
+    GnmiConnection(Dialer dialer, Runnable onSession) {
+        this.dialer = dialer;
+        this.onSession = onSession;
+    }
+
+    long session() {
+        return session;
+    }
+
+    /** Why there is no connection; empty while there is one, and before the first try has failed. */
+    String problem() {
+        return problem;
+    }
+
+    /** The present channel; one whose calls fail while there is none. */
+    synchronized Channel channel() {
+        if (channel == null) {
+            throw Status.UNAVAILABLE.withDescription(problem).asRuntimeException();
+        }
+        return channel;
+    }
+
+    /**
+     * Begins a call that may be told more than the server can take in. It has a connection of its own: one that is full would hold up the
+     * answers to changes.
+     */
+    void report(Consumer<Channel> call) {
+        try {
+            call.accept(reports());
+        } catch (DialException e) {
+            failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private synchronized Channel reports() throws DialException {
+        if (reports != null) {
+            return reports;
+        }
+        ManagedChannel opened = dialer.openForReports(address);
+        if (closed || session == 0) {
+            opened.shutdownNow(); // calls on it fail, and the next session opens one of its own
+        } else {
+            reports = opened;
+        }
+        return opened;
+    }
+
+    /** Begins to connect and returns at once. */
+    synchronized void dial() {
+        if (closed) {
+            return;
+        }
+        if (channel != null) {
+            channel.shutdownNow();
+            channel = null;
+        }
+        String next = dialer.addresses().get(tries++ % dialer.addresses().size());
+        address = next;
+        try {
+            ManagedChannel opened = dialer.open(next);
+            channel = opened;
+            Thread.ofVirtual().name("trimtab-connect").start(() -> follow(opened, next));
+        } catch (DialException e) {
+            Thread.ofVirtual().name("trimtab-connect").start(() -> failed(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Looks at the channel's state, asks for a connection, and comes back when the state changes. */
+    private void follow(ManagedChannel opened, String place) {
+        ConnectivityState state = opened.getState(true);
+        if (enter(opened, state == ConnectivityState.READY)) {
+            onSession.run();
+        }
+        if (state == ConnectivityState.TRANSIENT_FAILURE) {
+            askWhy(opened, place);
+        } else if (state != ConnectivityState.SHUTDOWN) {
+            opened.notifyWhenStateChanged(state, () -> follow(opened, place));
+        }
+    }
+
+    /** @return whether the session is another one now */
+    @SuppressWarnings("ReferenceEquality") // one that was given up says nothing any more
+    private synchronized boolean enter(ManagedChannel opened, boolean ready) {
+        if (channel != opened || ready == (session != 0)) {
+            return false;
+        }
+        session = ready ? ++sessions : 0;
+        if (ready) {
+            tries = 0;
+            problem = "";
+        } else {
+            endReports();
+        }
+        return true;
+    }
+
+    /** A channel does not tell why it failed; a call does. */
+    private void askWhy(ManagedChannel failed, String place) {
+        var call = gNMIGrpc.newFutureStub(failed)
+                .withDeadlineAfter(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                .capabilities(CapabilityRequest.getDefaultInstance());
+        Futures.addCallback(
+                call,
+                new FutureCallback<CapabilityResponse>() {
+                    @Override
+                    public void onSuccess(CapabilityResponse answer) {
+                        follow(failed, place); // it is there again
+                    }
+
+                    @Override
+                    public void onFailure(Throwable failure) {
+                        failed(dialer.explain(place, Status.fromThrowable(failure)));
+                    }
+                },
+                MoreExecutors.directExecutor());
+    }
+
+    private void failed(String reason) {
+        if (!reason.equals(problem)) {
+            problem = reason;
+            onSession.run();
+        }
+        CompletableFuture.delayedExecutor(pause(), TimeUnit.MILLISECONDS).execute(this::dial);
+    }
+
+    private synchronized long pause() {
+        return Math.min(RETRY_MILLIS * Math.max(1, tries), RETRY_MILLIS_MAX);
+    }
+
+    private void endReports() {
+        if (reports != null) {
+            reports.shutdownNow();
+            reports = null;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        endReports();
+        session = 0;
+        if (channel != null) {
+            channel.shutdownNow();
+        }
+        dialer.close();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.trimtab.southbound.gnmi;
+
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthGrpc;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes a small call from time to time, so that only a backend that has fallen silent is pinged. With gRPC's defaults a device ends a quiet
+ * connection after a few pings ("too_many_pings", gRFC A8). Any answer will do, also that the device does not know the call.
+ */
+final class Heartbeat {
+    private Heartbeat() {}
+
+    /** Beats until the channel is shut down, and returns it at once. */
+    static ManagedChannel on(ManagedChannel channel, Duration pause) {
+        CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> beat(channel, pause));
+        return channel;
+    }
+
+    private static void beat(ManagedChannel channel, Duration pause) {
+        if (channel.getState(false) == ConnectivityState.READY) {
+            var _ = HealthGrpc.newFutureStub(channel)
+                    .withDeadlineAfter(pause.toMillis(), TimeUnit.MILLISECONDS)
+                    .check(HealthCheckRequest.getDefaultInstance());
+        }
+        if (!channel.isShutdown()) {
+            on(channel, pause);
+        }
+    }
+}

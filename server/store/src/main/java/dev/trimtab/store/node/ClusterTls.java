@@ -1,0 +1,53 @@
+package dev.trimtab.store.node;
+
+import dev.trimtab.core.start.StartException;
+import dev.trimtab.store.tls.PemTls;
+import dev.trimtab.store.tls.TlsFiles;
+import io.grpc.util.AdvancedTlsX509KeyManager;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/** The mutual TLS of a node, for all its ports and clients. Only the cluster's own CA certificates are trusted. Thread-safe. */
+public final class ClusterTls {
+    private final TlsFiles files;
+    private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
+    private final TrustManager trust;
+    private final SSLContext context;
+
+    /** Reads the files; throws {@link StartException} when one cannot be used. */
+    public ClusterTls(ClusterSettings.Certificates certificates) {
+        this.files = new TlsFiles("cluster", certificates.certificate(), certificates.key());
+        use(files.read());
+        this.trust = ClientTls.trusting(certificates.authorities())[0];
+        try {
+            this.context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
+        } catch (GeneralSecurityException e) {
+            throw new StartException("the cluster's certificate and key cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private void use(PemTls own) {
+        keys.updateIdentityCredentials(own.chain().toArray(X509Certificate[]::new), own.key());
+    }
+
+    /** New connections get a certificate that was renewed. */
+    public synchronized void reload() {
+        files.look(this::use);
+    }
+
+    public KeyManager keyManager() {
+        return keys;
+    }
+
+    public TrustManager trustManager() {
+        return trust;
+    }
+
+    public SSLContext context() {
+        return context;
+    }
+}

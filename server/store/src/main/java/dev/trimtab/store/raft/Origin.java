@@ -1,0 +1,65 @@
+package dev.trimtab.store.raft;
+
+import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.store.LoggedTransaction;
+import dev.trimtab.core.store.StoreState;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.zip.CRC32;
+
+/**
+ * The state before the first entry of the log: empty, or that of a backup, in a file of the data folder.
+ *
+ * <p>It says nothing any more once there is a snapshot.
+ */
+record Origin(Path file, DataKey key) {
+    static final String NAME = "origin";
+
+    /** The file's content for a state. */
+    static byte[] encode(StoreState state, DataKey key) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        state.writeTo(new DataOutputStream(bytes));
+        var content = new ByteArrayOutputStream();
+        byte[] encrypted = key.encrypt(NAME, bytes.toByteArray());
+        new DataOutputStream(content).writeLong(crc(encrypted));
+        content.write(encrypted);
+        return content.toByteArray();
+    }
+
+    /** @param log takes each transaction that is committed from now on */
+    StoreState read(Consumer<LoggedTransaction> log) throws IOException {
+        if (Files.notExists(file)) {
+            return new StoreState(log);
+        }
+        var in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
+        long expected = in.readLong();
+        byte[] bytes = in.readAllBytes();
+        if (crc(bytes) != expected) {
+            throw new IOException("the file " + file + " is damaged");
+        }
+        byte[] plain = key.decrypt(NAME, bytes);
+        return StoreState.readFrom(new DataInputStream(new ByteArrayInputStream(plain)), log);
+    }
+
+    /** Tells it from other ones; 0 for the empty state. */
+    long checksum() throws IOException {
+        if (Files.notExists(file)) {
+            return 0;
+        }
+        try (var in = new DataInputStream(Files.newInputStream(file))) {
+            return in.readLong();
+        }
+    }
+
+    private static long crc(byte[] bytes) {
+        var crc = new CRC32();
+        crc.update(bytes);
+        return crc.getValue();
+    }
+}

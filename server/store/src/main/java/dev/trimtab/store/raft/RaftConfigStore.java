@@ -1,0 +1,278 @@
+package dev.trimtab.store.raft;
+
+import dev.trimtab.core.backup.BackupPart;
+import dev.trimtab.core.backup.BackupWriter;
+import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+
+/**
+ * The store on a Raft log: that of a single node, or that of one member of a cluster.
+ *
+ * <p>Writes return when they are on the disk of a majority and applied on this node; reads are answered from this node's replica
+ * and never wait for the log. See ADR 3 and ADR 58 for what is promised.
+ */
+public final class RaftConfigStore implements ConfigStore, BackupPart {
+    private static final int LEASE_CHARS_MAX = 200;
+
+    private final RaftSettings settings;
+    private final ReplicatedLog log;
+    private final DiskSpace space;
+    private final StoreView view;
+    private final TransactionFiles transactions;
+    private final BatchProposer batches;
+    private final Runnable release;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** @param release called once, after the log is closed */
+    RaftConfigStore(RaftSettings settings, ReplicatedLog log, Replica replica, DiskSpace space, Runnable release) {
+        this.settings = settings;
+        this.log = log;
+        this.space = space;
+        this.view = replica.view();
+        this.transactions = replica.transactions();
+        this.batches = new BatchProposer(log, settings.bounds());
+        this.release = release;
+    }
+
+    /** Whether a folder has the data of a server. */
+    public static boolean isIn(Path folder) {
+        return Files.exists(folder.resolve(DataFolder.FORMAT_FILE));
+    }
+
+    /**
+     * Opens the store of a single node and returns when its log is replayed.
+     *
+     * @throws StartException with one sentence for people: folder not writable, in use, of another format or of a cluster, log or
+     *     snapshot damaged, JVM options missing
+     */
+    public static RaftConfigStore open(RaftSettings settings) {
+        RequiredOpens.check();
+        DataFolder data = DataFolder.open(settings.dataFolder(), settings.key());
+        try {
+            if (Membership.isIn(data)) {
+                throw new StartException(
+                        "the data folder " + settings.dataFolder()
+                                + " is that of a cluster member: start it with the settings of the cluster, or restore a backup into an empty folder for a single node");
+            }
+            var space = new DiskSpace(data.raft(), settings.bounds());
+            AtomixLog log = AtomixLog.open(settings, data, space);
+            return new RaftConfigStore(settings, log, log.replica(), space, data::close);
+        } catch (RuntimeException e) {
+            data.close();
+            throw e;
+        }
+    }
+
+    /** Says who is told how many nanoseconds each fsync of the log took. */
+    public void onFsync(LongConsumer observer) {
+        log.onFsync(observer);
+    }
+
+    /** By which all that it writes is encrypted. */
+    public DataKey key() {
+        return settings.key();
+    }
+
+    /** Completes with the reason when nothing more can be written. The log has everything, so a restart may heal that. */
+    public CompletableFuture<Throwable> failure() {
+        return view.failure();
+    }
+
+    @Override
+    public List<CommitOutcome> commit(List<Proposal> batch) {
+        view.read(state -> {
+            state.checkRecords(batch);
+            return state;
+        });
+        space.requireRoom();
+        return batches.commit(batch);
+    }
+
+    /** Fails with {@code Unavailable} while the disk is too full for changes */
+    public void requireDiskSpace() {
+        space.requireRoom();
+    }
+
+    @Override
+    public long lastIndex() {
+        return view.read(StoreState::lastIndex);
+    }
+
+    @Override
+    public long firstIndex() {
+        return transactions.firstIndex();
+    }
+
+    @Override
+    public void deleteBefore(long index) {
+        try {
+            transactions.deleteBefore(index, log.snapshotIndex());
+        } catch (IOException e) {
+            throw new UncheckedIOException("old transactions cannot be deleted", e);
+        }
+    }
+
+    @Override
+    public List<CommittedTransaction> read(long from, int max) {
+        return transactions.read(from, max, lastIndex());
+    }
+
+    @Override
+    public List<CommittedTransaction> before(TargetId target, long index, int max) {
+        long newest = view.read(state -> state.newest(target));
+        return transactions.before(target, newest, index, max);
+    }
+
+    @Override
+    public void record(List<TargetResult> results) {
+        if (results.isEmpty()) {
+            return;
+        }
+        var note = new StoreOperation.Note(results);
+        if (results.size() > 1 && note.encode().length > settings.bounds().operationBytesMax()) {
+            int half = results.size() / 2;
+            record(results.subList(0, half));
+            record(results.subList(half, results.size()));
+        } else {
+            log.propose(note);
+        }
+    }
+
+    @Override
+    public List<TargetResult> results(long index) {
+        return view.read(state -> state.results(index));
+    }
+
+    /** Tells this store from the one whose backup it was restored from; 0 if it was never restored. */
+    public long generation() {
+        return log.generation();
+    }
+
+    @Override
+    public Optional<TargetResult> applied(BackendId backend) {
+        return view.read(state -> state.applied(backend));
+    }
+
+    @Override
+    public void hold(BackendId backend, Set<Revision> revisions) {
+        log.propose(new StoreOperation.Hold(backend, revisions));
+    }
+
+    @Override
+    public Map<BackendId, Set<Revision>> held() {
+        return view.read(StoreState::held);
+    }
+
+    @Override
+    public long acquire(String lease, String holder) {
+        if (lease.length() > LEASE_CHARS_MAX) {
+            throw new IllegalArgumentException("the name of a lease has at most " + LEASE_CHARS_MAX + " characters");
+        }
+        return log.propose(new StoreOperation.Acquire(lease, holder, lowestTerm()))
+                .term();
+    }
+
+    /**
+     * After a restore, backends may know terms that the backup does not: those given after it was taken, or after an earlier restore of
+     * it. The time in microseconds is above all of them.
+     */
+    private long lowestTerm() {
+        return generation() != 0 ? ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) : 1;
+    }
+
+    @Override
+    public void confirmLeadership() {
+        log.confirmLeadership();
+    }
+
+    @Override
+    public Optional<StoredRecord> find(String key) {
+        return view.read(state -> state.record(key));
+    }
+
+    @Override
+    public List<StoredRecord> records(String prefix) {
+        return view.read(state -> state.records(prefix));
+    }
+
+    @Override
+    public Watch watch(Runnable wakeUp) {
+        Runnable end = view.watch(wakeUp);
+        return end::run;
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>The log is not in the backup: it holds what is in the state and the transactions.
+     */
+    @Override
+    public Kept keep() {
+        transactions.keep();
+        return new Kept() {
+            @Override
+            public void write(BackupWriter out) throws IOException {
+                out.add(
+                        DataFolder.FORMAT_FILE,
+                        (DataFolder.format(settings.key()) + "\n").getBytes(StandardCharsets.US_ASCII));
+                SavedState saved = view.read(state -> SavedState.of(state, settings.key()));
+                out.add(Origin.NAME, saved.content());
+                transactions.write(saved.last(), DataFolder.TRANSACTIONS, out);
+            }
+
+            @Override
+            public void close() {
+                transactions.keepNoLonger();
+            }
+        };
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // written, never compared
+    private record SavedState(long last, byte[] content) {
+        static SavedState of(StoreState state, DataKey key) {
+            try {
+                return new SavedState(state.lastIndex(), Origin.encode(state, key));
+            } catch (IOException e) {
+                throw new UncheckedIOException("writing to memory failed", e);
+            }
+        }
+    }
+
+    /** Takes a snapshot and drops the files of the log that it makes superfluous; returns at once. */
+    CompletableFuture<Void> compact() {
+        return log.compact();
+    }
+
+    /** Closes in bounded time; what is under way then has an unknown outcome. A second call does nothing. */
+    @Override
+    public void close() {
+        if (closed.compareAndSet(false, true)) {
+            log.close();
+            release.run();
+        }
+    }
+}

@@ -1,0 +1,331 @@
+package dev.trimtab.store.raft;
+
+import dev.trimtab.core.store.StoreState;
+import dev.trimtab.store.node.ClusterSettings;
+import dev.trimtab.store.node.ClusterTls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One running member of a cluster, on Ratis. Thread-safe. */
+public final class RaftMember implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
+    /** A member is up to date if it is at most so many entries behind. */
+    public static final long LAG_MAX = 1000;
+
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(10);
+
+    private final Membership membership;
+    private final RaftSettings settings;
+    private final DiskSpace space;
+    private final ClusterReplica state;
+    private final RatisMachine machine;
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final DivisionInfo info;
+    private final RaftGroupId group;
+    /** What it had at its start. Checkpoints may be as new as that. */
+    private final long lastIndexAtStart;
+
+    private final ClientId client = ClientId.randomId();
+    private final AtomicLong calls = new AtomicLong();
+    /** The newest request for a snapshot. Ratis does not answer it when it closes. */
+    private volatile CompletableFuture<?> snapshot = CompletableFuture.completedFuture(null);
+
+    /** A member as the configuration of the cluster has it. */
+    public record Peer(String name, String address) {
+        private static Peer of(RaftPeer peer) {
+            return new Peer(peer.getId().toString(), peer.getAddress());
+        }
+
+        private RaftPeer toRatis() {
+            return RaftPeer.newBuilder().setId(name).setAddress(address).build();
+        }
+    }
+
+    RaftMember(ClusterSettings cluster, ClusterTls tls, RaftSettings settings, DataFolder data, Membership membership)
+            throws IOException {
+        this.membership = membership;
+        this.settings = settings;
+        this.space = new DiskSpace(data.raft(), settings.bounds());
+        if (space.isShort()) {
+            throw space.full();
+        }
+        this.state = new ClusterReplica(Replica.open(data, settings), settings.key(), cluster.versionKnown());
+        this.machine = new RatisMachine(data, membership, state);
+        machine.getStateMachineStorage().repair();
+        var files = new RatisLogFiles(membership, data);
+        files.cutTornEntry();
+        files.replaceLostVote(membership.name());
+        files.deleteReplacedBy(machine.getStateMachineStorage().newestIndex());
+        this.group = RaftGroupId.valueOf(membership.cluster());
+        RaftPeer self = new Peer(membership.name(), membership.address()).toRatis();
+        // Only the first member names itself. Any other must not hold an election before it has heard from the cluster.
+        boolean isFirst = Files.exists(membership.seed(data));
+        this.server = RaftServer.newBuilder()
+                .setServerId(self.getId())
+                .setGroup(RaftGroup.valueOf(group, isFirst ? List.of(self) : List.of()))
+                .setOption(Files.exists(membership.folder(data)) ? StartupOption.RECOVER : StartupOption.FORMAT)
+                .setStateMachine(machine)
+                .setProperties(RatisOptions.properties(cluster, data))
+                .setParameters(RatisOptions.parameters(tls))
+                .build();
+        try {
+            server.start();
+            this.division = server.getDivision(group);
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+        this.info = division.getInfo();
+        this.lastIndexAtStart = division.getRaftLog().getNextIndex() - 1;
+    }
+
+    public String name() {
+        return membership.name();
+    }
+
+    public UUID cluster() {
+        return membership.cluster();
+    }
+
+    /** The members as far as this one knows, by name. */
+    public List<Peer> peers() {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .map(Peer::of)
+                .sorted(Comparator.comparing(Peer::name))
+                .toList();
+    }
+
+    /** The leader as far as this member knows; it may be this one. */
+    public Optional<Peer> leader() {
+        RaftPeerId leader = info.getLeaderId();
+        return leader == null || !info.isAlive()
+                ? Optional.empty()
+                : Optional.ofNullable(division.getRaftConf().getPeer(leader)).map(Peer::of);
+    }
+
+    public long term() {
+        return info.getCurrentTerm();
+    }
+
+    /** The term in which this member leads and has applied all earlier entries; empty if it does not. */
+    public OptionalLong termLed() {
+        long term = info.getCurrentTerm();
+        return info.isLeaderReady() && leads(term) ? OptionalLong.of(term) : OptionalLong.empty();
+    }
+
+    boolean leads(long term) {
+        return info.isLeader() && info.isAlive() && info.getCurrentTerm() == term;
+    }
+
+    /** False after Ratis has closed itself, as it does for a member that was removed, and after some faults. */
+    public boolean isRunning() {
+        return info.isAlive();
+    }
+
+    /**
+     * Whether it should have stood for election long ago. Ratis waits while a message of the leader is being handled, and does not count off one
+     * that has failed.
+     */
+    public boolean missesElection(Duration silence) {
+        var follower = info.getRoleInfoProto().getFollowerInfo();
+        return follower.getOutstandingOp() != 0
+                && follower.getLeaderInfo().getLastRpcElapsedTimeMs() > silence.toMillis()
+                && !isInstallingSnapshot();
+    }
+
+    /** Whether a leader is known, and this member has applied its log but for the last moments. */
+    public boolean isUpToDate() {
+        TermIndex applied = machine.getLastAppliedTermIndex();
+        if (leader().isEmpty() || machine.isInstalling() || state.version() == 0 || applied.getTerm() < term()) {
+            return false;
+        }
+        long committed = division.getCommitInfos().stream()
+                .mapToLong(CommitInfoProto::getCommitIndex)
+                .max()
+                .orElse(0);
+        return applied.getIndex() + LAG_MAX >= committed
+                && applied.getIndex()
+                        >= Math.min(lastIndexAtStart, division.getRaftLog().getNextIndex() - 1);
+    }
+
+    public boolean isInstallingSnapshot() {
+        return machine.isInstalling();
+    }
+
+    /** Index in the Raft log, which has more entries than there are transactions. */
+    public long appliedIndex() {
+        return Math.max(0, machine.getLastAppliedTermIndex().getIndex());
+    }
+
+    public long lastTransaction() {
+        return state.replica().view().read(StoreState::lastIndex);
+    }
+
+    public long snapshotIndex() {
+        return machine.snapshotIndex();
+    }
+
+    /** The cluster's version; 0 until this member has a snapshot. */
+    public int version() {
+        return state.version();
+    }
+
+    public boolean isDiskFull() {
+        return space.isShort();
+    }
+
+    /** Completes with the reason when this member can follow the log no more. A restart may heal that. */
+    public CompletableFuture<Throwable> failure() {
+        return state.replica().view().failure();
+    }
+
+    /** The store for a new set of services; empty while the last one is open, or a snapshot is installed. */
+    public Optional<MemberStore> openStore() {
+        if (!machine.beginReading()) {
+            return Optional.empty();
+        }
+        var log = new RatisLog(this, state, settings);
+        var store = new RaftConfigStore(settings, log, state.replica(), space, machine::endReading);
+        return Optional.of(new MemberStore(this, log, store));
+    }
+
+    CompletableFuture<RaftClientReply> submit(byte[] entry) throws IOException {
+        return server.submitClientRequestAsync(RaftClientRequest.newBuilder()
+                .setClientId(client)
+                .setServerId(server.getId())
+                .setGroupId(group)
+                .setCallId(calls.incrementAndGet())
+                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+                .setType(RaftClientRequest.writeRequestType())
+                .build());
+    }
+
+    /** Whether it is time for a snapshot, if one is wanted after every {@code logBytes}. */
+    public boolean isSnapshotDue(long logBytes) {
+        return machine.isSnapshotDue(logBytes);
+    }
+
+    /** Takes a snapshot, and deletes the log before it. */
+    public CompletableFuture<Void> compact() {
+        var request = SnapshotManagementRequest.newCreate(
+                client, server.getId(), group, calls.incrementAndGet(), SNAPSHOT_TIMEOUT.toMillis());
+        CompletableFuture<RaftClientReply> reply = server.snapshotManagementAsync(request);
+        snapshot = reply;
+        return reply.thenAccept(done -> {
+            if (!done.isSuccess()) {
+                throw new CompletionException(done.getException());
+            }
+        });
+    }
+
+    /**
+     * Changes the members; for the leader. A new one votes only after it has caught up, and the call waits for that.
+     *
+     * @param before the change is refused if these are not the members any more
+     */
+    public void changePeers(List<Peer> before, List<Peer> after) throws IOException {
+        var change = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(before.stream().map(Peer::toRatis).toList())
+                .setServersInNewConf(after.stream().map(Peer::toRatis).toList())
+                .build();
+        await(
+                server.setConfigurationAsync(
+                        new SetConfigurationRequest(client, server.getId(), group, calls.incrementAndGet(), change)),
+                CHANGE_TIMEOUT);
+    }
+
+    /** Makes another member the leader; for the leader. */
+    public void transferLeadership(String to, Duration timeout) throws IOException {
+        await(
+                server.transferLeadershipAsync(new TransferLeadershipRequest(
+                        client,
+                        server.getId(),
+                        group,
+                        calls.incrementAndGet(),
+                        RaftPeerId.valueOf(to),
+                        timeout.toMillis())),
+                timeout.multipliedBy(2));
+    }
+
+    /** Gives up the leadership, if it has it, and leaves the next election to the others. */
+    public void stepDown() {
+        try {
+            if (info.isLeader() && peers().size() > 1) {
+                await(
+                        server.transferLeadershipAsync(new TransferLeadershipRequest(
+                                client,
+                                server.getId(),
+                                group,
+                                calls.incrementAndGet(),
+                                null,
+                                STEP_DOWN_TIMEOUT.toMillis())),
+                        STEP_DOWN_TIMEOUT);
+            }
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("this node could not step down");
+        }
+    }
+
+    private static void await(CompletableFuture<RaftClientReply> request, Duration timeout) throws IOException {
+        try {
+            RaftClientReply reply = request.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (!reply.isSuccess()) {
+                throw reply.getException();
+            }
+        } catch (ExecutionException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (TimeoutException e) {
+            throw new IOException("it did not finish within " + timeout.toSeconds() + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the node stops", e);
+        }
+    }
+
+    /** The store of {@link #openStore} must be closed first. */
+    @Override
+    public void close() {
+        try {
+            server.close();
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("the log did not close cleanly");
+        }
+        snapshot.cancel(false);
+        state.replica().close();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.trimtab.store.raft;
+
+import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.StoreState;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The state machine, on either library: what an operation does depends on the operation and the state alone.
+ *
+ * <p>One thread calls it, in the order of the log. Readers use {@link #view} and {@link #transactions}.
+ */
+final class Replica {
+    private final StoreView view;
+    private final TransactionFiles transactions;
+    private StagedBatches staged = new StagedBatches();
+
+    private Replica(TransactionFiles transactions) {
+        this.transactions = transactions;
+        this.view = new StoreView(new StoreState(transactions::append));
+    }
+
+    /** Opens the transaction files of a folder. The state is empty until {@link #begin} or {@link #readFrom}. */
+    static Replica open(DataFolder data, RaftSettings settings) {
+        try {
+            return new Replica(TransactionFiles.open(
+                    data.transactions(), settings.key(), settings.bounds().segmentBytesMax()));
+        } catch (IOException e) {
+            throw new StartException("the folder " + data.transactions() + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    StoreView view() {
+        return view;
+    }
+
+    TransactionFiles transactions() {
+        return transactions;
+    }
+
+    /** Begins with the state before the first entry of the log. */
+    void begin(Origin origin) throws IOException {
+        continueFrom(0, origin.read(transactions::append));
+    }
+
+    /**
+     * Applies the entry at {@code index}.
+     *
+     * @param proposer tells apart the staged batches of different proposers
+     */
+    StoreAnswer apply(long index, long proposer, StoreOperation operation) {
+        StoreAnswer answer = view.apply(index, state -> change(state, index, proposer, operation));
+        if (!(operation instanceof StoreOperation.Stage)) {
+            view.wakeWatchers();
+        }
+        return answer;
+    }
+
+    private StoreAnswer change(StoreState state, long index, long proposer, StoreOperation operation) {
+        switch (operation) {
+            case StoreOperation.Commit(var batch) -> {
+                return committed(state, index, batch);
+            }
+            case StoreOperation.CommitStaged(int length, byte[] part) -> {
+                byte[] batch = staged.finish(proposer, length, part);
+                return committed(state, index, batch.length == 0 ? List.of() : StoreOperation.decodeBatch(batch));
+            }
+            case StoreOperation.Acquire acquire -> {
+                return new StoreAnswer(index, List.of(), state.acquire(acquire.lease(), acquire.lowest()));
+            }
+            case StoreOperation.Stage(int offset, byte[] part) -> staged.stage(proposer, offset, part);
+            case StoreOperation.Note(var results) -> results.forEach(state::record);
+            case StoreOperation.Hold(BackendId backend, var revisions) -> state.hold(backend, revisions);
+        }
+        return new StoreAnswer(index, List.of(), 0);
+    }
+
+    private StoreAnswer committed(StoreState state, long index, List<Proposal> batch) {
+        List<CommitOutcome> outcomes = batch.stream().map(state::commit).toList();
+        transactions.flush(); // who sees the new index can read up to it
+        return new StoreAnswer(index, outcomes, 0);
+    }
+
+    /** Drops the batch that a proposer has staged and will not finish. */
+    void dropStaged(long proposer) {
+        staged.drop(proposer);
+    }
+
+    /** Drops every staged batch. */
+    void dropStaged() {
+        staged = new StagedBatches();
+    }
+
+    /** Forces the transaction files, on which a snapshot relies, and writes the state as of {@code index}. */
+    void writeTo(long index, DataOutputStream out) throws IOException {
+        transactions.relyOnLast(index);
+        out.writeLong(index);
+        staged.writeTo(out);
+        view.read(state -> write(state, out));
+    }
+
+    private static StoreState write(StoreState state, DataOutputStream out) {
+        try {
+            state.writeTo(out);
+            return state;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Continues from what {@link #writeTo} wrote, which is the rest of the stream. */
+    void readFrom(DataInputStream in) throws IOException {
+        long index = in.readLong();
+        staged = StagedBatches.readFrom(in);
+        var state = StoreState.readFrom(in, transactions::append);
+        in.skip(Long.MAX_VALUE); // to the end, where the checksum is
+        transactions.flush();
+        continueFrom(index, state);
+    }
+
+    private void continueFrom(long index, StoreState state) throws IOException {
+        transactions.goOnAfter(state.lastIndex());
+        transactions.relyOnLast(index);
+        view.replace(index, state);
+    }
+
+    void close() {
+        try {
+            transactions.close();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Replica.class)
+                    .atWarn()
+                    .setCause(e)
+                    .log("the newest transactions are written again at the next start");
+        }
+    }
+}

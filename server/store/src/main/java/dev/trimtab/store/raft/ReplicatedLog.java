@@ -1,0 +1,34 @@
+package dev.trimtab.store.raft;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+
+/** The port under {@link RaftConfigStore}: Atomix for a single node, Ratis for a cluster. Thread-safe. See ADR 58. */
+interface ReplicatedLog extends AutoCloseable {
+    /**
+     * Returns when the operation is durable on a majority and applied on this node.
+     *
+     * @param operation at most {@link RaftSettings.Bounds#operationBytesMax}
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} if it is not in the log, with {@code OutcomeUnknown} if it may be
+     */
+    StoreAnswer propose(StoreOperation operation);
+
+    /** See {@link dev.trimtab.core.store.Leadership#confirmLeadership}. */
+    void confirmLeadership();
+
+    /** Log index of the newest complete snapshot, with which a restart begins; 0 if there is none. */
+    long snapshotIndex();
+
+    /** Takes a snapshot and deletes the log files before it. Returns at once. */
+    CompletableFuture<Void> compact();
+
+    /** Identifies the backup that this store was restored from; 0 if it was never restored. */
+    long generation();
+
+    /** Says who is told how many nanoseconds each fsync took. A log whose library forces by itself tells nothing. */
+    default void onFsync(LongConsumer observer) {}
+
+    /** Closes in bounded time. Operations that are under way have an unknown outcome. */
+    @Override
+    void close();
+}

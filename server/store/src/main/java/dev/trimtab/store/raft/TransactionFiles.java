@@ -1,0 +1,377 @@
+package dev.trimtab.store.raft;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.backup.BackupWriter;
+import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.LoggedTransaction;
+import dev.trimtab.core.store.TargetHistory;
+import dev.trimtab.model.TargetId;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committed transactions, in files of which each begins where the one before it ends.
+ *
+ * <p>The state machine appends to them as it applies the log. They are forced to the disk only before a snapshot is taken: after a crash
+ * they are cut back to what the snapshot knows, and the log, which is forced for every commit, writes the rest again. See ADR 0018.
+ *
+ * <p>One thread writes; any number reads, up to the index that the state has reached.
+ */
+final class TransactionFiles implements AutoCloseable {
+    private static final Pattern NAME = Pattern.compile("([0-9]{1,19})\\.transactions");
+    /** A read ends after this many bytes. */
+    private static final long ANSWER_BYTES_MAX = 4 * 1024 * 1024;
+
+    /** The newest transactions are kept in memory too, for those who follow the log. */
+    private static final long RECENT_BYTES_MAX = 4 * 1024 * 1024;
+
+    private final Path folder;
+    private final DataKey key;
+    private final long segmentBytesMax;
+    private final NavigableMap<Long, TransactionSegment> segments = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, CommittedTransaction> recent = new ConcurrentSkipListMap<>();
+    private long recentBytes;
+    private int keepers;
+    private final Set<Path> unforced = new HashSet<>();
+    /** The last transaction of each state that a restart may begin with, by the place in the log where the state was saved. */
+    private final NavigableMap<Long, Long> saved = new ConcurrentSkipListMap<>();
+
+    private @Nullable DataOutputStream out;
+    private long written;
+    private long last;
+
+    private TransactionFiles(Path folder, DataKey key, long segmentBytesMax) {
+        this.folder = folder;
+        this.key = key;
+        this.segmentBytesMax = segmentBytesMax;
+    }
+
+    /** @param segmentBytesMax after which a file is followed by the next one */
+    static TransactionFiles open(Path folder, DataKey key, long segmentBytesMax) throws IOException {
+        var opened = new TransactionFiles(folder, key, segmentBytesMax);
+        opened.reopen();
+        return opened;
+    }
+
+    /** Reads anew which files there are, after a snapshot has replaced them. Nobody may read meanwhile. */
+    synchronized void reopen() throws IOException {
+        close();
+        segments.clear();
+        saved.clear();
+        unforced.clear();
+        Files.createDirectories(folder);
+        try (var files = Files.list(folder)) {
+            files.forEach(file -> {
+                Matcher name = NAME.matcher(file.getFileName().toString());
+                if (name.matches()) {
+                    add(Long.parseLong(name.group(1)), file);
+                }
+            });
+        }
+    }
+
+    /** Puts the files up to a transaction into another folder: hard links to those that are complete, and a copy of the one that may still grow. */
+    synchronized void linkInto(Path other, long newest) throws IOException {
+        Files.createDirectories(other);
+        var kept = segments.headMap(newest, true);
+        for (var segment : kept.entrySet()) {
+            Path file = segment.getValue().file();
+            Path link = other.resolve(file.getFileName());
+            if (segment.getKey() < kept.lastKey()) {
+                DurableFiles.link(link, file);
+            } else {
+                Files.copy(file, link);
+            }
+        }
+    }
+
+    private void add(long first, Path file) {
+        segments.put(first, new TransactionSegment(first, file, key));
+    }
+
+    /**
+     * What comes after transaction {@code index} will be appended again. The files stay as they are until then.
+     *
+     * @throws IOException when the files do not have that transaction whole
+     */
+    void goOnAfter(long index) throws IOException {
+        close();
+        if (index > 0) {
+            segmentOf(index).read(index, index, Long.MAX_VALUE);
+        }
+        last = index;
+        recent.clear();
+        recentBytes = 0;
+    }
+
+    /**
+     * Says that a restart may begin with the present state, and so with the last transaction in these files. On return the disk has all of
+     * them.
+     *
+     * @param at place in the log
+     */
+    void relyOnLast(long at) throws IOException {
+        force();
+        saved.put(at, last);
+    }
+
+    /** Index of the oldest transaction in the files; 1 when there is none. */
+    long firstIndex() {
+        var oldest = segments.firstEntry();
+        return oldest == null ? 1 : oldest.getKey();
+    }
+
+    /**
+     * Deletes the files that have only transactions before {@code index}, the oldest first, and none that a restart needs.
+     *
+     * @param snapshot place in the log of the newest snapshot that is complete; 0 when there is none
+     */
+    synchronized void deleteBefore(long index, long snapshot) throws IOException {
+        if (keepers > 0) {
+            return;
+        }
+        var needed = saved.floorEntry(snapshot);
+        long end = Math.min(index, needed == null ? 0 : needed.getValue());
+        for (Long second = segments.higherKey(firstIndex());
+                second != null && second <= end;
+                second = segments.higherKey(second)) {
+            var oldest = requireNonNull(segments.pollFirstEntry()); // first, so that nobody begins to read it
+            try {
+                Files.delete(oldest.getValue().file());
+            } catch (IOException e) {
+                segments.put(oldest.getKey(), oldest.getValue());
+                throw e;
+            }
+            force(folder, StandardOpenOption.READ); // one by one: a crash must not leave a gap
+        }
+    }
+
+    /** Deletes nothing until {@link #keepNoLonger} is called as often as this. */
+    synchronized void keep() {
+        keepers++;
+    }
+
+    synchronized void keepNoLonger() {
+        keepers--;
+    }
+
+    /**
+     * Writes the files into a backup; nothing may be deleted meanwhile.
+     *
+     * @param newest the last transaction that is to be in it
+     * @param to folder in the backup
+     */
+    void write(long newest, String to, BackupWriter out) throws IOException {
+        for (var segment : segments.headMap(newest, true).entrySet()) {
+            Path file = segment.getValue().file();
+            Long next = segments.higherKey(segment.getKey());
+            boolean isWhole = next != null && next <= newest;
+            long length = isWhole ? Files.size(file) : segment.getValue().endOf(newest);
+            out.add(to + "/" + file.getFileName(), file, length);
+        }
+    }
+
+    /** Appends the next transaction; readers find it after {@link #flush}. */
+    void append(LoggedTransaction logged) {
+        try {
+            if (logged.transaction().index() != last + 1) {
+                throw new IllegalStateException(
+                        "transaction " + logged.transaction().index() + " does not follow " + last);
+            }
+            if (out == null) {
+                cut();
+            } else if (written >= segmentBytesMax) {
+                close();
+                begin(last + 1, 0);
+            }
+            written += requireNonNull(segments.lastEntry()).getValue().write(logged, requireNonNull(out));
+            last++;
+            remember(logged.transaction());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void remember(CommittedTransaction transaction) {
+        recent.put(transaction.index(), transaction);
+        recentBytes += bytes(transaction);
+        while (recentBytes > RECENT_BYTES_MAX) {
+            recentBytes -= bytes(requireNonNull(recent.pollFirstEntry()).getValue());
+        }
+    }
+
+    /** About what it takes in memory. */
+    private static long bytes(CommittedTransaction transaction) {
+        return 500L + transaction.payload().length;
+    }
+
+    void flush() {
+        try {
+            if (out != null) {
+                out.flush();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns when all that was appended is on the disk. */
+    void force() throws IOException {
+        flush();
+        for (Path file : unforced) {
+            force(file, StandardOpenOption.WRITE);
+        }
+        if (!unforced.isEmpty()) {
+            force(folder, StandardOpenOption.READ); // the names, too
+        }
+        unforced.clear();
+        if (out != null) {
+            unforced.add(requireNonNull(segments.lastEntry()).getValue().file()); // it goes on
+        }
+    }
+
+    private static void force(Path file, StandardOpenOption option) throws IOException {
+        try (var channel = FileChannel.open(file, option)) {
+            channel.force(true);
+        }
+    }
+
+    /** Removes what lies after the last transaction and goes on there. */
+    private void cut() throws IOException {
+        for (TransactionSegment later :
+                List.copyOf(segments.tailMap(last, false).values())) {
+            Files.delete(later.file());
+        }
+        segments.tailMap(last, false).clear();
+        var newest = segments.lastEntry();
+        if (newest == null) {
+            begin(last + 1, 0);
+        } else {
+            begin(newest.getKey(), newest.getValue().endOf(last));
+        }
+    }
+
+    private void begin(long first, long size) throws IOException {
+        Path file = folder.resolve(first + ".transactions");
+        var stream = new FileOutputStream(file.toFile(), true);
+        stream.getChannel().truncate(size);
+        out = new DataOutputStream(new BufferedOutputStream(stream, 64 * 1024));
+        written = size;
+        unforced.add(file);
+        add(first, file);
+    }
+
+    /**
+     * See {@link dev.trimtab.core.store.ConfigStore#read}.
+     *
+     * @param newest the last transaction there is
+     */
+    List<CommittedTransaction> read(long from, int max, long newest) {
+        if (from < 1 || max < 1) {
+            throw new IllegalArgumentException("from and max begin at 1, not " + from + " and " + max);
+        }
+        while (true) {
+            long first = Math.max(from, firstIndex());
+            long end = Math.min(newest, first + max - 1);
+            try {
+                List<CommittedTransaction> found = readRecent(first, end);
+                return found.isEmpty() ? readFiles(first, end) : found;
+            } catch (IOException e) {
+                failUnlessDeleted(first, e);
+            }
+        }
+    }
+
+    /** A file may be deleted just when it is about to be read; whoever wants it finds out that it is no longer there. */
+    private void failUnlessDeleted(long index, IOException e) {
+        if (index >= firstIndex()) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<CommittedTransaction> readRecent(long from, long end) {
+        List<CommittedTransaction> found = new ArrayList<>();
+        for (var next = recent.get(from); next != null && next.index() <= end; next = recent.get(next.index() + 1)) {
+            found.add(next);
+        }
+        return found;
+    }
+
+    private List<CommittedTransaction> readFiles(long from, long end) throws IOException {
+        List<CommittedTransaction> found = new ArrayList<>();
+        long bytes = 0;
+        for (long next = from; next <= end && bytes < ANSWER_BYTES_MAX; next = from + found.size()) {
+            Long following = segments.higherKey(next);
+            long to = following == null ? end : Math.min(end, following - 1);
+            for (var logged : segmentOf(next).read(next, to, ANSWER_BYTES_MAX - bytes)) {
+                found.add(logged.transaction());
+                bytes += logged.transaction().payload().length;
+            }
+        }
+        return found;
+    }
+
+    /**
+     * See {@link dev.trimtab.core.store.ConfigStore#before}.
+     *
+     * @param newest transaction that changed {@code target}
+     */
+    List<CommittedTransaction> before(TargetId target, long newest, long index, int max) {
+        return TargetHistory.before(target, newest, index, max, new Backwards()::get);
+    }
+
+    private TransactionSegment segmentOf(long index) throws IOException {
+        var segment = segments.floorEntry(index);
+        if (segment == null) {
+            throw new IOException("the folder " + folder + " does not have transaction " + index);
+        }
+        return segment.getValue();
+    }
+
+    /** Gives one transaction after the other, each from before the last, and reads neighbours together. */
+    private final class Backwards {
+        private List<LoggedTransaction> block = List.of();
+
+        @Nullable LoggedTransaction get(long index) {
+            if (index < firstIndex()) {
+                return null;
+            }
+            if (block.isEmpty() || index < block.getFirst().transaction().index()) {
+                try {
+                    block = segmentOf(index).readUpTo(index);
+                } catch (IOException e) {
+                    failUnlessDeleted(index, e);
+                    return null;
+                }
+            }
+            return block.get(
+                    Math.toIntExact(index - block.getFirst().transaction().index()));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (out != null) {
+            out.close();
+            out = null;
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.trimtab.store.raft;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.store.LoggedTransaction;
+import dev.trimtab.core.store.StoreFormat;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.zip.CRC32;
+
+/**
+ * One file of transactions without a gap, each as its length, its CRC-32 and its encrypted bytes.
+ *
+ * <p>Where in the file they are is found out when one is first asked for, and kept for one place in each {@value #BLOCK_BYTES} bytes.
+ * Thread-safe; whoever writes the file waits for no reader.
+ */
+final class TransactionSegment {
+    private static final String PURPOSE = "transaction";
+    private static final int BLOCK_BYTES = 32 * 1024;
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+    private final long first;
+    private final Path file;
+    private final DataKey key;
+    private final TreeMap<Long, Long> blocks = new TreeMap<>();
+    private long nextIndex;
+    private long nextOffset;
+
+    /** @param first index of the transaction that the file begins with */
+    TransactionSegment(long first, Path file, DataKey key) {
+        this.first = first;
+        this.file = file;
+        this.key = key;
+        this.nextIndex = first;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Writes one transaction as it is read here, and tells how many bytes it took. */
+    long write(LoggedTransaction logged, DataOutputStream out) throws IOException {
+        byte[] encrypted = key.encrypt(PURPOSE, StoreOperation.bytes(bytes -> {
+            StoreFormat.writeLogged(logged, bytes);
+            bytes.write(logged.transaction().payload());
+        }));
+        var crc = new CRC32();
+        crc.update(encrypted);
+        out.writeInt(encrypted.length);
+        out.writeInt((int) crc.getValue());
+        out.write(encrypted);
+        return HEADER_BYTES + (long) encrypted.length;
+    }
+
+    /**
+     * Transactions in their order.
+     *
+     * @param to the last one wanted; the file must have it
+     * @param bytesMax after which no further one is read
+     */
+    List<LoggedTransaction> read(long from, long to, long bytesMax) throws IOException {
+        var block = blockOf(to, from);
+        try (var in = open(block.offset())) {
+            for (long skipped = block.index(); skipped < from; skipped++) {
+                in.skipNBytes(Integer.BYTES + (long) in.readInt());
+            }
+            List<LoggedTransaction> found = new ArrayList<>();
+            long bytes = 0;
+            for (long index = from; index <= to && bytes < bytesMax; index++) {
+                byte[] transaction = readChecked(in, index);
+                bytes += transaction.length;
+                found.add(StoreFormat.readLogged(new DataInputStream(new ByteArrayInputStream(transaction))));
+            }
+            return found;
+        }
+    }
+
+    /** The transaction {@code index} with those just before it that cost next to nothing to read along. */
+    List<LoggedTransaction> readUpTo(long index) throws IOException {
+        return read(blockOf(index, index).index(), index, Long.MAX_VALUE);
+    }
+
+    /** Where in the file the transaction {@code index} ends. */
+    long endOf(long index) throws IOException {
+        return index < first ? 0 : new TransactionSegment(first, file, key).scan(index);
+    }
+
+    private record Block(long index, long offset) {}
+
+    private synchronized Block blockOf(long last, long index) throws IOException {
+        scan(last);
+        var block = requireNonNull(blocks.floorEntry(index));
+        return new Block(block.getKey(), block.getValue());
+    }
+
+    private synchronized long scan(long last) throws IOException {
+        if (nextIndex > last) {
+            return nextOffset;
+        }
+        long size = Files.size(file);
+        try (var in = open(nextOffset)) {
+            while (nextIndex <= last) {
+                if (size - nextOffset < HEADER_BYTES) {
+                    throw damaged("it ends before transaction " + nextIndex);
+                }
+                int length = in.readInt();
+                long end = nextOffset + HEADER_BYTES + length;
+                if (length <= 0 || end > size) {
+                    throw damaged("transaction " + nextIndex + " at byte " + nextOffset + " has a wrong length");
+                }
+                in.skipNBytes(Integer.BYTES + (long) length);
+                if (blocks.isEmpty()
+                        || nextOffset - requireNonNull(blocks.lastEntry()).getValue() >= BLOCK_BYTES) {
+                    blocks.put(nextIndex, nextOffset);
+                }
+                nextOffset = end;
+                nextIndex++;
+            }
+        }
+        return nextOffset;
+    }
+
+    private byte[] readChecked(DataInputStream in, long index) throws IOException {
+        try {
+            int length = in.readInt();
+            int expected = in.readInt();
+            byte[] transaction = in.readNBytes(length);
+            var crc = new CRC32();
+            crc.update(transaction);
+            if (transaction.length == length && (int) crc.getValue() == expected) {
+                return key.decrypt(PURPOSE, transaction);
+            }
+        } catch (EOFException | IllegalArgumentException _) {
+            // The same as a wrong checksum.
+        }
+        throw damaged("transaction " + index + " does not have its checksum");
+    }
+
+    private IOException damaged(String how) {
+        return new IOException("the file " + file + " is damaged: " + how);
+    }
+
+    /** A stream of its own for each reader: a thread that is interrupted closes nobody else's. */
+    @SuppressWarnings("resource") // closed with the stream around it
+    private DataInputStream open(long offset) throws IOException {
+        var in = new FileInputStream(file.toFile());
+        try {
+            in.skipNBytes(offset);
+        } catch (IOException e) {
+            in.close();
+            throw e;
+        }
+        return new DataInputStream(new BufferedInputStream(in, BLOCK_BYTES));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.trimtab.store.raft;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.app.TestCluster;
+import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.store.ConfigStoreContract;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.store.node.ClusterSettings;
+import dev.trimtab.store.node.ClusterTls;
+import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.tls.TestCertificate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The contract of every store, on the leader of a cluster; and what only a cluster's store does. */
+class ClusterStoreTest implements ConfigStoreContract {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @TempDir
+    private static Path certificates;
+
+    private static ClusterSettings.@Nullable Certificates tls;
+
+    @TempDir
+    private Path folder;
+
+    private final NodeAddress address = new NodeAddress("127.0.0.1", TestCluster.freePorts());
+    private @Nullable Running running;
+
+    private record Running(MemberFolder data, RaftMember member, MemberStore leading) {}
+
+    @BeforeAll
+    static void makeCertificate() throws Exception {
+        var made = TestCertificate.make(certificates, "cluster");
+        tls = new ClusterSettings.Certificates(made.certificate(), made.key(), made.certificate());
+    }
+
+    @BeforeEach
+    void open() throws IOException {
+        var cluster = new ClusterSettings(
+                address, "127.0.0.1", "n", requireNonNull(tls), List.of(), Duration.ofMillis(50), 1 << 20, 1);
+        var smallFiles = new RaftSettings.Bounds(16 * 1024, 64 * 1024, 1024 * 1024, 8);
+        MemberFolder data = MemberFolder.open(
+                cluster, RaftSettings.singleNode(folder, TestKey.KEY).withBounds(smallFiles));
+        try {
+            Membership membership =
+                    data.membership().isPresent() ? data.membership().get() : data.createCluster();
+            RaftMember member = data.start(membership, new ClusterTls(cluster.tls()));
+            await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(() -> member.termLed().isPresent());
+            MemberStore leading = member.openStore().orElseThrow();
+            leading.lead(member.termLed().orElseThrow());
+            running = new Running(data, member, leading);
+        } catch (IOException e) {
+            data.close();
+            throw e;
+        }
+    }
+
+    @AfterEach
+    void close() {
+        if (running != null) {
+            store().close();
+            running.member().close();
+            running.data().close();
+            running = null;
+        }
+    }
+
+    @Override
+    public RaftConfigStore store() {
+        return requireNonNull(running).leading().store();
+    }
+
+    @Override
+    public void prepareToDelete() {
+        store().compact().orTimeout(60, TimeUnit.SECONDS).join();
+    }
+
+    @Test
+    void entryOfAnotherTermIsFenced() throws Exception {
+        RaftMember member = requireNonNull(running).member();
+        var commit = new StoreOperation.Commit(List.of(ConfigStoreContract.proposal(LEAF_1, 0, "late")));
+        byte[] operation = TestKey.KEY.encrypt(Proposer.PURPOSE, commit.encode());
+
+        member.submit(new ClusterEntry(1, member.term() - 1, operation).encode())
+                .get();
+        assertThat(store().lastIndex()).isZero();
+
+        member.submit(new ClusterEntry(1, member.term(), operation).encode()).get();
+        assertThat(store().lastIndex()).isOne();
+    }
+
+    @Test
+    void servicesThatHaveResignedWriteAndConfirmNothing() {
+        store().confirmLeadership();
+
+        requireNonNull(running).leading().resign();
+
+        for (Runnable call : List.<Runnable>of(store()::confirmLeadership, () -> store().acquire("lease", "me"))) {
+            assertThatExceptionOfType(FailureException.class)
+                    .isThrownBy(call::run)
+                    .satisfies(e -> assertThat(e.failure()).isInstanceOf(Failure.Unavailable.class));
+        }
+    }
+
+    @Test
+    void tornLastEntryIsCutOffAndDamageBeforeItStopsTheStart() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, i, "v" + i)));
+        }
+        close();
+        byte[] whole = Files.readAllBytes(openSegment());
+        byte[] torn = Arrays.copyOf(whole, whole.length + 4096);
+        Arrays.fill(torn, whole.length - 20, whole.length, (byte) 0);
+        byte[] damaged = whole.clone();
+        damaged[whole.length / 2] ^= 1;
+
+        Files.write(openSegment(), damaged);
+        assertThatThrownBy(this::open).hasMessageContaining("is damaged at byte");
+
+        Files.write(openSegment(), torn);
+        open();
+        assertThat(store().lastIndex()).isEqualTo(2);
+    }
+
+    @Test
+    void logThatEndsBeforeTheSnapshotIsDropped() throws IOException {
+        store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, 0, "v0")));
+        Path early = openSegment();
+        byte[] shorter = Files.readAllBytes(early);
+        store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, 1, "v1")));
+        prepareToDelete();
+        close();
+        Files.write(early, shorter);
+
+        open();
+        store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, 2, "v2")));
+        close();
+        open();
+
+        assertThat(store().read(1, 10)).hasSize(3);
+    }
+
+    private Path openSegment() throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.getFileName().toString().startsWith("log_inprogress"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+}

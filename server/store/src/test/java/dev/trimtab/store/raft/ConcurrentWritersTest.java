@@ -1,0 +1,19 @@
+package dev.trimtab.store.raft;
+
+import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.transaction.ConcurrentWriters;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConcurrentWritersTest {
+    private static final int CHANGES = 40;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void everybodyIsToldWhatBecameOfEachChange() throws Exception {
+        ConcurrentWriters.check(RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY)), 1, CHANGES);
+    }
+}

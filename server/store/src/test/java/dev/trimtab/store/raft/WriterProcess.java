@@ -1,0 +1,41 @@
+package dev.trimtab.store.raft;
+
+import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
+import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+
+import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.store.CommitOutcome;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A process that commits one transaction after the other and says each acknowledged index, until it is killed.
+ *
+ * <p>Arguments: the data folder, and after how many transactions it takes a snapshot and deletes what it can; 0 for never.
+ */
+final class WriterProcess {
+    static final RaftSettings.Bounds SMALL_FILES = new RaftSettings.Bounds(4 * 1024, 16 * 1024, 64 * 1024, 8);
+
+    private WriterProcess() {}
+
+    public static void main(String[] arguments) {
+        var out = new PrintStream(System.out, true);
+        long untilDeletion = Long.parseLong(arguments[1]);
+        try (var store = RaftConfigStore.open(
+                RaftSettings.singleNode(Path.of(arguments[0]), TestKey.KEY).withBounds(SMALL_FILES))) {
+            out.println("open " + store.lastIndex());
+            while (true) {
+                if (--untilDeletion == 0) {
+                    store.compact().join();
+                    store.deleteBefore(store.lastIndex());
+                }
+                long revision = store.lastIndex();
+                var outcome = store.commit(List.of(proposal(LEAF_1, revision, "v" + (revision + 1))))
+                        .getFirst();
+                out.println(
+                        outcome instanceof CommitOutcome.Committed(long index) ? "committed " + index : "" + outcome);
+            }
+        }
+    }
+}

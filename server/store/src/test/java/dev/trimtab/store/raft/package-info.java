@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.store.raft;
+
+import org.jspecify.annotations.NullMarked;
