@@ -32,6 +32,18 @@
     <module>model-tools</module>
     <module>portal</module>
     <module>workflow</module>
+    <module>server/store</module>
+    <module>server/api</module>
+    <module>server/southbound</module>
+    <module>server/plugins</module>
+    <module>server/features</module>
+    <module>server/features/approvals</module>
+    <module>server/features/loops</module>
+    <module>server/features/gitops</module>
+    <module>server/features/telemetry</module>
+    <module>server/features/rollouts</module>
+    <module>server/features/ci</module>
+    <module>server/features/roc</module>
     <module>server/app</module>
     <module>adapters/adapter-kit</module>
     <module>adapters/git</module>
@@ -110,7 +122,7 @@
 
     <!-- What Atomix's serializer (Kryo) reflects on; docs/adr/0003. One list: surefire and the runnable jar. -->
     <atomix.opens>java.base/java.util java.base/java.util.concurrent.atomic</atomix.opens>
-    <!-- The same as options; a test of server/app holds the two equal. -->
+    <!-- The same as options; a test of server/store holds the two equal. -->
     <atomix.addOpens>--add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent.atomic=ALL-UNNAMED</atomix.addOpens>
     <!-- How the JVM compiles in tests. Most are too short for its optimising compiler. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -329,6 +341,61 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-portal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-southbound</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-plugins</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-approvals</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-loops</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-gitops</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-telemetry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-rollouts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-ci</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-roc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -682,7 +749,7 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>-Xmx2g -XX:+UseParallelGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${surefire.extraArgs}</argLine>
+            <argLine>-Xmx2g -XX:+UseParallelGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${atomix.addOpens} ${surefire.extraArgs}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>true</trimStackTrace>

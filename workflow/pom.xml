@@ -56,16 +56,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <!-- The workflow that the server has built in. -->
-        <directory>library</directory>
-        <targetPath>dev/trimtab/workflow/runtime</targetPath>
-        <includes>
-          <include>rollout.yaml</include>
-        </includes>
-      </resource>
-    </resources>
     <testResources>
       <testResource>
         <directory>src/test/resources</directory>

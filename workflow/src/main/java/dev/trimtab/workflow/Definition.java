@@ -74,10 +74,11 @@ public final class Definition {
     /**
      * Reads and checks a definition.
      *
+     * @param functions what it may call beside the functions of the engine
      * @throws FaultyDefinitionException with everything that is wrong, each with its line
      */
-    public static Definition parse(String yaml) throws FaultyDefinitionException {
-        return DefinitionReader.readNew(yaml);
+    public static Definition parse(String yaml, Map<String, Signature> functions) throws FaultyDefinitionException {
+        return DefinitionReader.readNew(yaml, functions);
     }
 
     /** Reads a definition that was accepted earlier; what would refuse it today is in {@link #warnings}. */

@@ -3,6 +3,7 @@ package dev.trimtab.workflow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -22,17 +23,17 @@ final class DefinitionReader {
     private final Faults faults;
     private final TaskReader tasks;
 
-    private DefinitionReader(Dialect dialect) {
-        this.faults = new Faults(dialect);
+    private DefinitionReader(Dialect dialect, @Nullable Map<String, Signature> functions) {
+        this.faults = new Faults(dialect, functions);
         this.tasks = new TaskReader(faults);
     }
 
-    static Definition readNew(String yaml) throws FaultyDefinitionException {
-        return new DefinitionReader(Dialect.STANDARD).read(yaml, true);
+    static Definition readNew(String yaml, Map<String, Signature> functions) throws FaultyDefinitionException {
+        return new DefinitionReader(Dialect.STANDARD, functions).read(yaml, true);
     }
 
     static Definition readStored(String yaml, Dialect dialect) throws FaultyDefinitionException {
-        return new DefinitionReader(dialect).read(yaml, false);
+        return new DefinitionReader(dialect, null).read(yaml, false);
     }
 
     private Definition read(String yaml, boolean isNew) throws FaultyDefinitionException {

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -14,16 +15,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects what is wrong while a definition is read, so that its author hears of everything at once. Not thread-safe. */
 final class Faults {
-    private static final Yaml NOTHING = new Yaml(1, Yaml.Kind.OBJECT, null, java.util.Map.of(), List.of());
+    private static final Yaml NOTHING = new Yaml(1, Yaml.Kind.OBJECT, null, Map.of(), List.of());
 
     private final List<Fault> faults = new ArrayList<>();
     private final List<Fault> warnings = new ArrayList<>();
     private final Set<String> used = new HashSet<>();
     private final Dialect dialect;
+    private final @Nullable Map<String, Signature> functions;
     private Set<String> variables = Set.of("settings");
 
-    Faults(Dialect dialect) {
+    Faults(Dialect dialect, @Nullable Map<String, Signature> functions) {
+        this.functions = functions;
         this.dialect = dialect;
+    }
+
+    /** What can be called beside the functions of the engine; null where any name will do. */
+    @Nullable Map<String, Signature> functions() {
+        return functions;
     }
 
     Dialect dialect() {

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,33 +36,16 @@ final class Functions {
             "http",
             Set.of("method", "endpoint", "headers", "body", "query", "output"));
 
-    /** The functions that become an {@link Effect.Call}. */
-    private static final Map<String, Signature> POLLED = Map.of(
-            "jenkins.build",
-                    new Signature(
-                            List.of("url", "job", "within"),
-                            List.of("credentials", "parameters", "optional-parameters")),
-            "trimtab.probe", new Signature(List.of("target", "url", "within"), List.of()),
-            "source.check", new Signature(List.of("target", "chart", "version"), List.of()),
-            "rollout.plan", new Signature(List.of("request"), List.of()),
-            "rollout.start-wave", new Signature(List.of("rollout", "wave"), List.of()),
-            "rollout.soak", new Signature(List.of("rollout"), List.of()),
-            "rollout.finish", new Signature(List.of("rollout"), List.of()),
-            "rollout.catch-up", new Signature(List.of("rollout", "within"), List.of()),
-            "rollout.go-back", new Signature(List.of("rollout"), List.of()),
-            "rollout.await-back", new Signature(List.of("rollout"), List.of()));
-
-    private record Signature(List<String> required, List<String> optional) {
-        Set<String> all() {
-            return Stream.concat(required.stream(), optional.stream()).collect(Collectors.toSet());
-        }
-    }
-
     private Functions() {}
 
     /** Notes what is wrong with a call, as far as it can be known before it is made. */
     static void check(String function, Yaml name, Yaml with, Faults faults) {
-        Signature polled = POLLED.get(function);
+        Map<String, Signature> added = faults.functions();
+        if (added == null && !ARGUMENTS.containsKey(function)) {
+            return; // it was checked when it was stored; if its feature is gone, the call fails
+        }
+        Map<String, Signature> others = added == null ? Map.of() : added;
+        Signature polled = others.get(function);
         if (polled != null) {
             faults.allow(with, polled.all(), "a call of " + function);
             polled.required().forEach(one -> faults.require(with, one));
@@ -74,7 +56,7 @@ final class Functions {
             faults.add(
                     name,
                     "'" + function + "' is no function; known are "
-                            + Stream.concat(ARGUMENTS.keySet().stream(), POLLED.keySet().stream())
+                            + Stream.concat(ARGUMENTS.keySet().stream(), others.keySet().stream())
                                     .sorted()
                                     .toList());
             return;

@@ -3,6 +3,7 @@ package dev.trimtab.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +70,7 @@ class DefinitionTest {
         String text = "document: {dsl: 1.0.0, namespace: test, name: example, version: 1.0.0}\n" + tasks + "\n";
 
         assertThatExceptionOfType(FaultyDefinitionException.class)
-                .isThrownBy(() -> Definition.parse(text))
+                .isThrownBy(() -> Definition.parse(text, Map.of()))
                 .satisfies(e -> assertThat(e.getMessage()).contains(told));
     }
 

@@ -26,7 +26,7 @@ class EngineTest {
 
     static Engine engine(String tasks) {
         try {
-            Definition definition = Definition.parse(tasks.contains("document:") ? tasks : HEAD + tasks);
+            Definition definition = Definition.parse(tasks.contains("document:") ? tasks : HEAD + tasks, Map.of());
             return new Engine(definition, new Engine.Facts("i-1", NOON, "ann", json("{'size': '7'}")));
         } catch (FaultyDefinitionException e) {
             throw new AssertionError(e);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,7 +42,7 @@ class InputFormTest {
                 "{\"site\": \"rome\", \"kind\": \"x\", \"places\": [1]} | 'kind' is none of [\"video\",\"voice\"]; an entry of 'places' is no string",
             })
     void aWrongInputIsRefusedWithEveryMistake(String input, String told) throws IOException, FaultyDefinitionException {
-        Definition definition = Definition.parse(DEFINITION);
+        Definition definition = Definition.parse(DEFINITION, Map.of());
         String answer = null;
 
         try {

@@ -41,9 +41,10 @@ class LibraryTest {
         String text = definition(name);
 
         Workflow bySpecification = WorkflowReader.validation().read(text, WorkflowFormat.YAML);
-        Definition byEngine = Definition.parse(text);
+        Definition byEngine = Definition.load(text);
 
         assertThat(bySpecification.getDocument().getName()).isEqualTo(name);
+        assertThat(byEngine.warnings()).isEmpty();
         assertThat(byEngine.name()).isEqualTo(name);
     }
 }

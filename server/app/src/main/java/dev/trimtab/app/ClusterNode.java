@@ -11,12 +11,11 @@ import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.metrics.ClusterMetrics;
 import dev.trimtab.api.rest.RestFront;
-import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.start.Parts;
+import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.raft.RaftMember;
@@ -44,7 +43,11 @@ final class ClusterNode {
 
     /** Returns when its ports are open. It may be waiting for a cluster then, or catching up. What it starts goes into {@code parts}. */
     ClusterNode(
-            ServerConfig config, ClusterSettings cluster, Parts parts, Instruments instruments, Consumer<String> say)
+            ServerConfig config,
+            ClusterSettings cluster,
+            CloseStack parts,
+            Instruments instruments,
+            Consumer<String> say)
             throws IOException {
         this.config = config;
         this.say = say;
@@ -64,8 +67,8 @@ final class ClusterNode {
         var commands = new NodeCommands(
                 node, roles, routing, view, client, config.data().resolve("audit"));
         try {
-            this.gnmi = parts.keep(GnmiFront.start(config, cluster, tls, routing, memory));
-            this.rest = parts.keep(RestFront.start(config, cluster, tls, routing, commands));
+            this.gnmi = parts.keep(GnmiFront.start(config.ofGnmi(), cluster, tls, routing, memory));
+            this.rest = parts.keep(RestFront.start(config.ofRest(), cluster, tls, routing, commands));
         } finally {
             parts.keep(roles);
         }
@@ -83,13 +86,12 @@ final class ClusterNode {
         }
     }
 
-    private void lead(Standby standby, String member, Parts parts) throws IOException {
+    private void lead(Standby standby, String member, CloseStack parts) throws IOException {
         standby.audit().searchAllNodesWith(view::searchAudit);
-        Edges edges = parts.keep(new Services(
-                        config, standby, new Services.Host(member, memory, view::status, instruments, say)))
-                .edges();
-        parts.keep(gnmi.serve(edges));
-        parts.keep(rest.serve(edges));
+        Services services = parts.keep(
+                new Services(config, standby, new Services.Host(member, memory, view::status, instruments, say)));
+        parts.keep(gnmi.serve(services.platform()));
+        parts.keep(rest.serve(services.platform(), services.features()));
         parts.keep(standby.loading().targets().feed()::close); // before the edges: whoever waits for changes returns
     }
 

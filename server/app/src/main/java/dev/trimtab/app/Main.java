@@ -3,6 +3,7 @@ package dev.trimtab.app;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.core.store.Breakdown;
+import dev.trimtab.southbound.adapter.Adapters;
 import dev.trimtab.store.version.Versions;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class Main {
         } else if (words.contains("--help")) {
             System.out.println("Usage: java -jar trimtab-server.jar " + ARGUMENTS);
         } else if (words.equals(List.of("--version"))) {
-            System.out.println(Versions.with(ModelLoader.builtIn()).text());
+            System.out.println(Versions.with(ModelLoader.builtIn(), new Adapters().builtIn())
+                    .text());
         } else if (command.equals("cluster") && words.size() == 5) {
             System.exit(ClusterCommand.run(words.subList(1, words.size()), file, warn));
         } else if (command.equals("restore") && words.size() == 2) {

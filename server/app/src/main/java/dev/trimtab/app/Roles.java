@@ -6,7 +6,7 @@ import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.start.Parts;
+import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;
@@ -50,11 +50,11 @@ final class Roles implements NodeServices, AutoCloseable {
     @FunctionalInterface
     interface Leader {
         /** What it starts goes into {@code parts}. */
-        void start(Standby standby, String member, Parts parts) throws IOException;
+        void start(Standby standby, String member, CloseStack parts) throws IOException;
     }
 
     /** @param termAtStart that which this member led when the standby began; 0 if it did not */
-    private record Running(RaftMember member, MemberStore store, Standby standby, long termAtStart, Parts parts) {}
+    private record Running(RaftMember member, MemberStore store, Standby standby, long termAtStart, CloseStack parts) {}
 
     Roles(ServerConfig config, LocalNode node, Routing routing, Leader leader) {
         this.config = config;
@@ -128,7 +128,7 @@ final class Roles implements NodeServices, AutoCloseable {
     }
 
     private void standBy(RaftMember member, MemberStore store) throws IOException {
-        var parts = new Parts();
+        var parts = new CloseStack();
         try {
             parts.keep(store.store());
             Loading loading = parts.keep(next == null ? new Loading(config, clock) : next);

@@ -7,10 +7,9 @@ import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.instruments.TelemetrySettings;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestServer;
-import dev.trimtab.app.start.Edges;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.start.Parts;
+import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.raft.RaftConfigStore;
@@ -30,7 +29,7 @@ public final class Server implements AutoCloseable {
     /** Noted with the mastership of each target. */
     private static final String NAME = "server-1";
 
-    private final Parts parts = new Parts();
+    private final CloseStack parts = new CloseStack();
     private CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private int gnmiPort;
     private int restPort;
@@ -72,10 +71,12 @@ public final class Server implements AutoCloseable {
         store.onFsync(instruments.metrics()::fsync);
         var _ = failure.thenRun(standby.supervisor()::markDown);
         var host = new Services.Host(NAME, RequestMemory.ofHeap(), () -> ClusterStatus.SINGLE_NODE, instruments, say);
-        Edges edges = parts.keep(new Services(config, standby, host)).edges();
+        Services services = parts.keep(new Services(config, standby, host));
         standby.startControllers();
-        gnmiPort = parts.keep(GnmiServer.start(config, edges)).port();
-        restPort = parts.keep(RestServer.start(config, edges)).port();
+        gnmiPort = parts.keep(GnmiServer.start(config.ofGnmi(), services.platform()))
+                .port();
+        restPort = parts.keep(RestServer.start(config.ofRest(), services.platform(), services.features()))
+                .port();
         parts.keep(loading.targets().feed()::close); // before the edges: whoever waits for changes returns
         parts.keep(standby.supervisor()::markDown);
     }

@@ -12,7 +12,7 @@ import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.retention.Retention;
 import dev.trimtab.core.southbound.RecentSnapshots;
 import dev.trimtab.core.southbound.Southbound;
-import dev.trimtab.core.start.Parts;
+import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
@@ -20,6 +20,7 @@ import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.plugins.ModelPlugins;
 import dev.trimtab.store.raft.RaftConfigStore;
+import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,8 +40,9 @@ final class Standby implements AutoCloseable {
     private static final Duration DISK_POLL = Duration.ofSeconds(5);
     private static final Duration PRUNE_EVERY = Duration.ofSeconds(2);
 
-    private final Parts parts = new Parts();
+    private final CloseStack parts = new CloseStack();
     private final Supervisor supervisor = new Supervisor();
+    private final Library library = new Library();
     private final Loading loading;
     private final RaftConfigStore store;
     private final CheckpointFolder checkpoints;
@@ -74,7 +76,7 @@ final class Standby implements AutoCloseable {
             this.transactions = parts.keep(new TransactionService(
                     store,
                     models,
-                    Workflows.checked(plugins, store, models, targets, authorizer),
+                    Workflows.checked(plugins, store, models, targets, authorizer, library),
                     targets,
                     authorizer,
                     audit,
@@ -124,6 +126,10 @@ final class Standby implements AutoCloseable {
         recent.handOver();
         held = southbound::held;
         recent.clear();
+    }
+
+    Library library() {
+        return library;
     }
 
     Loading loading() {

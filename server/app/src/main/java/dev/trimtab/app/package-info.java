@@ -1,4 +1,4 @@
-/** The server: its edges, its bindings to the outside, and the one class that knows them all. */
+/** Starts the server: the one place that knows all its modules, and the list of features. */
 @NullMarked
 package dev.trimtab.app;
 

@@ -16,11 +16,10 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.node.TestPorts;
 import dev.trimtab.store.tls.TestCertificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,7 +30,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -61,27 +59,12 @@ public final class TestCluster implements AutoCloseable {
                 new ClusterTls(new ClusterSettings.Certificates(own.certificate(), own.key(), trusted.certificate())));
     }
 
-    /** The first of three free ports, below those that the system gives to connections. */
-    public static int freePorts() {
-        while (true) {
-            int first = 5 * ThreadLocalRandom.current().nextInt(2400, 6400);
-            var loopback = InetAddress.getLoopbackAddress();
-            try (var _ = new ServerSocket(first, 1, loopback);
-                    var _ = new ServerSocket(first + 1, 1, loopback);
-                    var _ = new ServerSocket(first + 2, 1, loopback)) {
-                return first;
-            } catch (IOException _) {
-                // Another one is tried.
-            }
-        }
-    }
-
     TestCertificate certificate() {
         return certificate;
     }
 
     NodeAddress address(int node) {
-        return new NodeAddress("127.0.0.1", ports.computeIfAbsent(node, _ -> freePorts()));
+        return new NodeAddress("127.0.0.1", ports.computeIfAbsent(node, _ -> TestPorts.free()));
     }
 
     Path folder(int node) {

@@ -48,7 +48,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_THE_RAFT_PACKAGE_SEES_ATOMIX_AND_RATIS = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.trimtab.app.raft")
+            .resideOutsideOfPackage("dev.trimtab.store.raft")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.atomix..", "org.apache.ratis..");
@@ -62,26 +62,26 @@ class ArchitectureTest {
             .byAnyPackage(
                     "dev.trimtab.proto..",
                     "dev.trimtab.codec",
-                    "dev.trimtab.app.gnmi",
-                    "dev.trimtab.app.southbound",
+                    "dev.trimtab.api.gnmi",
+                    "dev.trimtab.southbound.gnmi",
                     "dev.trimtab.adapter.kit",
                     "dev.trimtab.fixtures..");
 
     @ArchTest
     static final ArchRule EDGES_DO_NOT_KNOW_EACH_OTHER_NOR_THE_STORE = noClasses()
             .that()
-            .resideInAnyPackage("dev.trimtab.app.gnmi", "dev.trimtab.app.rest..")
+            .resideInAnyPackage("dev.trimtab.api.gnmi", "dev.trimtab.api.rest..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.trimtab.app.raft", "dev.trimtab.app.southbound");
+            .resideInAnyPackage("dev.trimtab.store.raft", "dev.trimtab.southbound.gnmi");
 
     @ArchTest
     static final ArchRule REST_KNOWS_NO_GNMI = noClasses()
             .that()
-            .resideInAPackage("dev.trimtab.app.rest..")
+            .resideInAPackage("dev.trimtab.api.rest..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.trimtab.app.gnmi", "dev.trimtab.proto..");
+            .resideInAnyPackage("dev.trimtab.api.gnmi", "dev.trimtab.proto..");
 
     @ArchTest
     static final ArchRule COMMAND_LINE_KNOWS_THE_PUBLIC_API_ONLY = noClasses()
@@ -90,7 +90,13 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.trimtab.engine..", "dev.trimtab.core..", "dev.trimtab.app..", "dev.trimtab.model..");
+                    "dev.trimtab.engine..",
+                    "dev.trimtab.core..",
+                    "dev.trimtab.app..",
+                    "dev.trimtab.api..",
+                    "dev.trimtab.store..",
+                    "dev.trimtab.feature..",
+                    "dev.trimtab.model..");
 
     @ArchTest
     static final ArchRule TOOLS_FOR_MODELS_AND_ADAPTERS_NEED_NO_SERVER = noClasses()
@@ -98,7 +104,12 @@ class ArchitectureTest {
             .resideInAnyPackage("dev.trimtab.engine..", "dev.trimtab.modeltools..", "dev.trimtab.adapter..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.trimtab.app..", "dev.trimtab.core..");
+            .resideInAnyPackage(
+                    "dev.trimtab.app..",
+                    "dev.trimtab.api..",
+                    "dev.trimtab.store..",
+                    "dev.trimtab.feature..",
+                    "dev.trimtab.core..");
 
     @ArchTest
     static final ArchRule STORE_AND_TRANSACTION_READ_NO_CLOCK = noClasses()

@@ -68,7 +68,7 @@ final class Processes {
 
     /** What the server's own jar opens to the libraries that need it; {@code java -cp} does not read it from the manifest. */
     private static List<String> opens() {
-        try (InputStream list = Main.class.getResourceAsStream("/dev/trimtab/app/raft/opens.txt")) {
+        try (InputStream list = Main.class.getResourceAsStream("/dev/trimtab/store/raft/opens.txt")) {
             String packages =
                     new String(Objects.requireNonNull(list, "opens.txt").readAllBytes(), StandardCharsets.UTF_8);
             return Pattern.compile("\\s+")

@@ -42,9 +42,11 @@ public final class DefinitionCheck implements Plugin {
     private final Models models;
     private final Targets targets;
     private final Rights rights;
+    private final Library library;
     private final ObjectMapper json = new ObjectMapper();
 
-    DefinitionCheck(Instances instances, Models models, Targets targets, Rights rights) {
+    DefinitionCheck(Instances instances, Models models, Targets targets, Rights rights, Library library) {
+        this.library = library;
         this.instances = instances;
         this.models = models;
         this.targets = targets;
@@ -120,7 +122,7 @@ public final class DefinitionCheck implements Plugin {
                         && one.workflow().equals(name)
                         && one.version().equals(version))
                 .count();
-        if (running > 0 && (before != null || !BuiltIn.ROLLOUT_TEXT.equals(after))) {
+        if (running > 0 && (before != null || !library.hasDefinition(after))) {
             return List.of(violation(node.path(), running + " instances run in this version; add another version"));
         }
         return after == null
@@ -153,7 +155,7 @@ public final class DefinitionCheck implements Plugin {
 
     private List<String> faults(String yaml, String name, String version) {
         try {
-            Definition definition = Definition.parse(yaml);
+            Definition definition = library.parse(yaml);
             List<String> faults = new ArrayList<>();
             if (!definition.name().equals(name) || !definition.version().equals(version)) {
                 faults.add("the definition is of " + definition.name() + " " + definition.version() + ", not of " + name

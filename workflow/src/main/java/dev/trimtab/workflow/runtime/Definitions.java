@@ -46,6 +46,7 @@ public final class Definitions {
     private static final Revision NEVER = new Revision(Long.MAX_VALUE);
 
     private final Targets targets;
+    private final Library library;
     private final ObjectMapper json = new ObjectMapper();
     private volatile Known known = new Known(NEVER, List.of(), Set.of(), Map.of());
 
@@ -53,7 +54,8 @@ public final class Definitions {
     private record Known(
             Revision revision, List<Workflow> workflows, Set<String> hosts, Map<String, Definition> parsed) {}
 
-    public Definitions(Targets targets) {
+    public Definitions(Targets targets, Library library) {
+        this.library = library;
         this.targets = targets;
     }
 
@@ -142,7 +144,7 @@ public final class Definitions {
 
     /** A configured workflow hides the built-in one of the same name and version. */
     Optional<Workflow> find(String name, String version) {
-        return Stream.concat(all().stream(), Stream.of(BuiltIn.ROLLOUT))
+        return Stream.concat(all().stream(), library.workflows())
                 .filter(one -> one.name().equals(name) && one.version().equals(version))
                 .findFirst();
     }
@@ -157,7 +159,7 @@ public final class Definitions {
 
     Optional<Workflow> startable(String name) {
         boolean isConfigured = all().stream().anyMatch(one -> one.name().equals(name));
-        return (isConfigured ? startable().stream() : Stream.of(BuiltIn.ROLLOUT))
+        return (isConfigured ? startable().stream() : library.workflows())
                 .filter(one -> one.name().equals(name))
                 .findFirst();
     }

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeoutException;
  * Calls other systems over HTTP: only those that {@code /system/workflows/http-host} names, so that nobody reaches what only the server can
  * reach by writing or starting a workflow. A call with credentials goes only to the origins that are listed for them. Thread-safe.
  */
-final class HttpCalls implements AutoCloseable {
+public final class HttpCalls implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int BYTES_MAX = 128 << 10;
 
@@ -52,7 +52,7 @@ final class HttpCalls implements AutoCloseable {
 
     /** An answer in which the credentials of the request are masked. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Response(int status, Map<String, List<String>> headers, byte[] body) {}
+    public record Response(int status, Map<String, List<String>> headers, byte[] body) {}
 
     HttpCalls(Definitions definitions, Login.Source logins) {
         this.definitions = definitions;
@@ -81,7 +81,7 @@ final class HttpCalls implements AutoCloseable {
     }
 
     /** The same, but an answer with any status is returned. */
-    Response exchange(Effect.Request request, String key) throws ProblemException {
+    public Response exchange(Effect.Request request, String key) throws ProblemException {
         Login login = login(request);
         HttpRequest http = http(request, key, login);
         Optional<HttpClient> own =
@@ -122,13 +122,13 @@ final class HttpCalls implements AutoCloseable {
     }
 
     /** @throws ProblemException if the request may not be sent, or its credentials cannot be read */
-    Login login(Effect.Request request) throws ProblemException {
+    public Login login(Effect.Request request) throws ProblemException {
         requireAllowed(request);
         return request.credentials() == null ? ANONYMOUS : logins.read(request.credentials());
     }
 
     /** @throws ProblemException if its host may not be called, or may not get its credentials */
-    void requireAllowed(Effect.Request request) throws ProblemException {
+    public void requireAllowed(Effect.Request request) throws ProblemException {
         URI uri = uri(request);
         String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
         String host = String.valueOf(uri.getHost()).toLowerCase(Locale.ROOT);
@@ -210,7 +210,7 @@ final class HttpCalls implements AutoCloseable {
         return whole.set("content", content);
     }
 
-    JsonNode content(byte[] body) {
+    public JsonNode content(byte[] body) {
         try {
             JsonNode node = json.readTree(body);
             return node.isMissingNode() ? json.nullNode() : node;

@@ -10,7 +10,6 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.feature.ci.JenkinsBuild;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Engine;
 import dev.trimtab.workflow.Problem;
@@ -58,7 +57,7 @@ final class Runner implements Controller, AutoCloseable {
     private final Instances instances;
     private final Rights rights;
     private final HttpCalls requests;
-    private final StepFunction jenkins;
+
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("trimtab-workflow-clock").factory());
@@ -110,7 +109,7 @@ final class Runner implements Controller, AutoCloseable {
         this.instances = instances;
         this.rights = rights;
         this.requests = new HttpCalls(definitions, parts.logins());
-        this.jenkins = new JenkinsBuild(requests);
+
         clock.setRemoveOnCancelPolicy(true);
         clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.watches = List.of(
@@ -131,12 +130,10 @@ final class Runner implements Controller, AutoCloseable {
     }
 
     StepFunction function(String name) throws ProblemException {
-        StepFunction function =
-                name.equals("jenkins.build") ? jenkins : parts.functions().get(name);
-        if (function == null) {
-            throw new ProblemException(Problem.standard("runtime", 501, "this server has no function " + name));
-        }
-        return function;
+        return parts.library()
+                .function(name)
+                .orElseThrow(() ->
+                        new ProblemException(Problem.standard("runtime", 501, "this server has no function " + name)));
     }
 
     CrashGuard crashes() {

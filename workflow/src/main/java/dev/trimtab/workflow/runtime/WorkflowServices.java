@@ -6,14 +6,13 @@ import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.model.TargetId;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /**
  * What workflows need of the server.
  *
  * @param backends whether a target has a backend
- * @param functions that other parts of the server implement, by name
+ * @param library what features add
  * @param logins reads credentials by their names
  */
 public record WorkflowServices(
@@ -23,19 +22,8 @@ public record WorkflowServices(
         ReadService reads,
         Predicate<TargetId> backends,
         InstantSource clock,
-        Map<String, StepFunction> functions,
+        Library library,
         Login.Source logins) {
-
-    /** Without functions and credentials. */
-    public WorkflowServices(
-            ConfigStore store,
-            Targets targets,
-            TransactionService transactions,
-            ReadService reads,
-            Predicate<TargetId> backends,
-            InstantSource clock) {
-        this(store, targets, transactions, reads, backends, clock, Map.of(), Login.Source.NONE);
-    }
 
     dev.trimtab.core.store.Outcomes outcomes() {
         return new dev.trimtab.core.store.Outcomes(store, targets::backends);

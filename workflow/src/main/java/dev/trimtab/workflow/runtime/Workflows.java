@@ -85,7 +85,7 @@ public final class Workflows implements AutoCloseable {
         this.parts = parts;
         this.authorizer = authorizer;
         this.rights = new Rights(authorizer);
-        this.definitions = new Definitions(parts.targets());
+        this.definitions = new Definitions(parts.targets(), parts.library());
         this.instances = new Instances(parts.store());
         this.runner = new Runner(parts, definitions, instances, rights);
         this.triggers = new Triggers(parts, definitions, instances, runner, rights);
@@ -109,9 +109,19 @@ public final class Workflows implements AutoCloseable {
 
     /** The plugins with one more: it checks the definitions of workflows when they are committed. */
     public static Plugins checked(
-            Plugins plugins, ConfigStore store, Models models, Targets targets, Authorizer authorizer) {
-        var check = new DefinitionCheck(new Instances(store), models, targets, new Rights(authorizer));
+            Plugins plugins,
+            ConfigStore store,
+            Models models,
+            Targets targets,
+            Authorizer authorizer,
+            Library library) {
+        var check = new DefinitionCheck(new Instances(store), models, targets, new Rights(authorizer), library);
         return DefinitionCheck.beside(plugins, models, check);
+    }
+
+    /** Sends requests within the allow-list of workflows; for functions. */
+    public HttpCalls requests() {
+        return runner.requests();
     }
 
     /** The oldest transaction that the history has to keep, so that workflows miss none. */

@@ -4,7 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.trimtab.api.identity.Credentials;
 import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.identity.Tokens;
-import dev.trimtab.app.start.Edges;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.catalog.ModelOperations;
 import dev.trimtab.core.command.Command;
@@ -56,9 +56,9 @@ final class AdminService extends AdminGrpc.AdminImplBase {
 
     private static final int PAGE_DEFAULT = 100;
 
-    private final Edges core;
+    private final Platform core;
 
-    AdminService(Edges core) {
+    AdminService(Platform core) {
         this.core = core;
     }
 

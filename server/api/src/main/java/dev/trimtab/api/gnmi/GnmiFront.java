@@ -2,8 +2,7 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.api.memory.RequestMemory;
-import dev.trimtab.app.start.Edges;
-import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
@@ -60,9 +59,9 @@ public final class GnmiFront implements AutoCloseable {
     private volatile Map<String, ServerCallHandler<InputStream, InputStream>> local = Map.of();
 
     private GnmiFront(
-            ServerConfig config, ClusterSettings cluster, ClusterTls own, Routing routing, RequestMemory memory)
+            GnmiSettings settings, ClusterSettings cluster, ClusterTls own, Routing routing, RequestMemory memory)
             throws IOException {
-        this.settings = GnmiSettings.of(config);
+        this.settings = settings;
         this.routing = routing;
         this.memory = new MessageMemory(memory);
         this.leader = new LeaderChannel(own, routing);
@@ -86,9 +85,9 @@ public final class GnmiFront implements AutoCloseable {
 
     /** Opens the ports; throws {@link dev.trimtab.core.start.StartException} when it cannot. */
     public static GnmiFront start(
-            ServerConfig config, ClusterSettings cluster, ClusterTls tls, Routing routing, RequestMemory memory)
+            GnmiSettings settings, ClusterSettings cluster, ClusterTls tls, Routing routing, RequestMemory memory)
             throws IOException {
-        var front = new GnmiFront(config, cluster, tls, routing, memory);
+        var front = new GnmiFront(settings, cluster, tls, routing, memory);
         try {
             routing.onChange(front.leader::follow);
             front.clients.setServing(false);
@@ -122,7 +121,7 @@ public final class GnmiFront implements AutoCloseable {
 
     /** Answers with the leader's services, until the result is closed. */
     @SuppressWarnings("unchecked") // messages are bytes here
-    public AutoCloseable serve(Edges core) {
+    public AutoCloseable serve(Platform core) {
         local = GnmiServer.services(settings, core).stream()
                 .flatMap(service -> service.getMethods().stream())
                 .collect(Collectors.toMap(method -> method.getMethodDescriptor().getFullMethodName(), method ->

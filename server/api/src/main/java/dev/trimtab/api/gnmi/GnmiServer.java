@@ -1,8 +1,7 @@
 package dev.trimtab.api.gnmi;
 
 import dev.trimtab.api.identity.Credentials;
-import dev.trimtab.app.start.Edges;
-import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.controller.Periodic;
@@ -79,8 +78,8 @@ public final class GnmiServer implements AutoCloseable {
                 .toList();
     }
 
-    /** What {@link #start(ServerConfig, Edges)} serves, for a {@link GnmiFront}. */
-    static List<ServerServiceDefinition> services(GnmiSettings settings, Edges core) {
+    /** What {@link #start(GnmiSettings, Platform)} serves, for a {@link GnmiFront}. */
+    static List<ServerServiceDefinition> services(GnmiSettings settings, Platform core) {
         GnmiServices services = GnmiServices.of(core);
         return guarded(
                 Stream.of(new GnmiService(services, settings, Clock.systemUTC()), new AdminService(core)),
@@ -94,9 +93,9 @@ public final class GnmiServer implements AutoCloseable {
      * @throws IOException when the file of the client authorities cannot be used
      * @throws StartException when it cannot listen, or its certificate cannot be used
      */
-    public static GnmiServer start(ServerConfig config, Edges core) throws IOException {
+    public static GnmiServer start(GnmiSettings settings, Platform core) throws IOException {
         var server = new GnmiServer(
-                GnmiSettings.of(config),
+                settings,
                 GnmiServices.of(core),
                 core.identities().authenticator()::authenticate,
                 Clock.systemUTC(),

@@ -24,7 +24,7 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
 
     GnmiService(GnmiServices services, GnmiSettings settings, InstantSource clock) {
         var requests = new Requests(settings.target(), services.models());
-        var answers = new BackendService(services.southbound(), services.reads(), services.transactions());
+        var answers = new BackendService(services.backends(), services.reads(), services.transactions());
         this.capabilities = new CapabilitiesCall(services.models());
         this.get = new GetCall(requests, services.reads(), settings.messageBytesMax(), clock);
         this.set = new SetCall(

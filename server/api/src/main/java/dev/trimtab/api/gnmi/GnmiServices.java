@@ -2,11 +2,11 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
-import dev.trimtab.app.start.Edges;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.southbound.Southbound;
+import dev.trimtab.core.southbound.Backends;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
 
@@ -16,19 +16,19 @@ record GnmiServices(
         ReadService reads,
         PastService past,
         TransactionService transactions,
-        Southbound southbound,
+        Backends backends,
         RequestMemory memory,
         Supervisor supervisor,
         Instruments instruments) {
-    static GnmiServices of(Edges core) {
+    static GnmiServices of(Platform core) {
         return new GnmiServices(
                 core.models(),
                 core.reads(),
                 core.past(),
                 core.transactions(),
-                core.southbound(),
+                core.backends(),
                 core.memory(),
                 core.supervisor(),
-                core.telemetry().instruments());
+                core.instruments());
     }
 }

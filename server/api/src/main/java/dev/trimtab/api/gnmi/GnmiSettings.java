@@ -1,7 +1,5 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.api.identity.ClientCertificates;
-import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param applyTimeout longest wait of a synchronous Set that names none; default 30 s
  * @param keepAlive after which an idle connection is probed; default 1 min
  */
-record GnmiSettings(
+public record GnmiSettings(
         String address,
         int port,
         @Nullable TargetId target,
@@ -37,12 +35,12 @@ record GnmiSettings(
      *
      * @param clientAuthorities whose certificates clients may show to say who they are; null where they say nothing
      */
-    record Tls(
+    public record Tls(
             Path certificateChain,
             Path privateKey,
             @Nullable Path clientAuthorities) {}
 
-    GnmiSettings {
+    public GnmiSettings {
         require(port >= 0 && port <= 65535, "port", port);
         require(messageBytesMax >= MESSAGE_BYTES_LEAST, "message-bytes-max", messageBytesMax);
         require(subscriptionsMax >= 1, "subscriptions-max", subscriptionsMax);
@@ -51,20 +49,8 @@ record GnmiSettings(
         require(keepAlive.isPositive(), "keep-alive", keepAlive);
     }
 
-    static GnmiSettings of(ServerConfig config) {
-        GnmiSettings settings = at(config.gnmi().host(), config.gnmi().port())
-                .withMessageBytesMax(config.limits().messageBytesMax())
-                .withTarget(config.gnmiTarget().orElse(null));
-        return config.tls()
-                .map(files -> settings.with(new Tls(
-                        files.certificate(),
-                        files.key(),
-                        config.clients().map(ClientCertificates::authorities).orElse(null))))
-                .orElse(settings);
-    }
-
     /** The defaults. */
-    static GnmiSettings at(String address, int port) {
+    public static GnmiSettings at(String address, int port) {
         return new GnmiSettings(
                 address,
                 port,
@@ -77,16 +63,16 @@ record GnmiSettings(
                 Duration.ofMinutes(1));
     }
 
-    GnmiSettings with(Tls files) {
+    public GnmiSettings with(Tls files) {
         return new GnmiSettings(
                 address, port, target, files, messageBytesMax, subscriptionsMax, stallMax, applyTimeout, keepAlive);
     }
 
-    GnmiSettings withMessageBytesMax(int bytes) {
+    public GnmiSettings withMessageBytesMax(int bytes) {
         return new GnmiSettings(address, port, target, tls, bytes, subscriptionsMax, stallMax, applyTimeout, keepAlive);
     }
 
-    GnmiSettings withTarget(@Nullable TargetId name) {
+    public GnmiSettings withTarget(@Nullable TargetId name) {
         return new GnmiSettings(
                 address, port, name, tls, messageBytesMax, subscriptionsMax, stallMax, applyTimeout, keepAlive);
     }

@@ -4,6 +4,7 @@ import dev.trimtab.api.metrics.Metrics;
 import dev.trimtab.api.metrics.MetricsPort;
 import dev.trimtab.api.metrics.StoreMetrics;
 import dev.trimtab.api.trace.Tracing;
+import dev.trimtab.core.southbound.backend.ApplyObserver;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
@@ -45,6 +46,18 @@ public final class Instruments implements AutoCloseable {
         if (settings.metricsPort() > 0) {
             port = new MetricsPort(settings.metricsAddress(), settings.metricsPort(), metrics);
         }
+    }
+
+    /** Times and traces the changes that are sent to backends. */
+    public ApplyObserver applyObserver() {
+        return (backend, transactions) -> {
+            ApplyObserver.Attempt traced = tracing.applying(backend, transactions);
+            long start = System.nanoTime();
+            return outcome -> {
+                traced.end(outcome);
+                metrics.applied(outcome, System.nanoTime() - start);
+            };
+        };
     }
 
     public Metrics metrics() {

@@ -1,4 +1,4 @@
-/** Wires metrics, logs, traces, dials and loops to the process and to its services. */
+/** The metrics, traces and log format of a process. */
 @NullMarked
 package dev.trimtab.api.instruments;
 

@@ -24,7 +24,7 @@ public final class Samples {
     Samples() {}
 
     /** A constant as the value of a label. */
-    static String word(Enum<?> value) {
+    public static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -1,14 +1,12 @@
 package dev.trimtab.api.rest;
 
 import dev.trimtab.api.cluster.Routing;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.HttpsCertificate;
 import dev.trimtab.api.rest.http.JettyProblems;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.http.RestSettings;
-import dev.trimtab.app.start.Edges;
-import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
@@ -57,8 +55,9 @@ public final class RestFront implements AutoCloseable {
     private final ServerConnector nodes;
     private volatile @Nullable Handler local;
 
-    private RestFront(ServerConfig config, ClusterSettings cluster, ClusterTls tls, Routing routing, Handler commands) {
-        this.settings = RestSettings.of(config);
+    private RestFront(
+            RestSettings settings, ClusterSettings cluster, ClusterTls tls, Routing routing, Handler commands) {
+        this.settings = settings;
         this.routing = routing;
         this.commands = commands;
         this.proxy = new LeaderProxy(tls, routing);
@@ -118,8 +117,8 @@ public final class RestFront implements AutoCloseable {
      * @throws StartException when it cannot
      */
     public static RestFront start(
-            ServerConfig config, ClusterSettings cluster, ClusterTls tls, Routing routing, Handler commands) {
-        var front = new RestFront(config, cluster, tls, routing, commands);
+            RestSettings settings, ClusterSettings cluster, ClusterTls tls, Routing routing, Handler commands) {
+        var front = new RestFront(settings, cluster, tls, routing, commands);
         try {
             open("REST", front.clients);
             open("the cluster's HTTP port", front.nodes);
@@ -143,8 +142,8 @@ public final class RestFront implements AutoCloseable {
     }
 
     /** Answers with the leader's services, until the result is closed. */
-    public AutoCloseable serve(Edges core) {
-        RestServer leader = RestServer.startWithoutPort(settings, RestServices.of(core));
+    public AutoCloseable serve(Platform platform, List<? extends RestExtension> extensions) {
+        RestServer leader = RestServer.startWithoutPort(settings, platform, extensions);
         local = leader.handler();
         return () -> {
             local = null;

@@ -13,17 +13,12 @@ import java.util.List;
 import java.util.Set;
 
 /** {@code /api/v1/version}. It names the models that were added too, so it needs credentials. */
-final class VersionResource {
-    private final Models models;
-
-    VersionResource(Models models) {
-        this.models = models;
-    }
+record VersionResource(Models models, Set<String> adapters) {
 
     void get(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         Versions versions = Versions.with(
-                models.all().stream().map(served -> served.model().id()).toList());
+                models.all().stream().map(served -> served.model().id()).toList(), adapters);
         ObjectNode body = Json.object().put("server", versions.server()).put("data-format", versions.dataFormat());
         add(body.putArray("models"), versions.models());
         add(body.putArray("adapters"), versions.adapters());

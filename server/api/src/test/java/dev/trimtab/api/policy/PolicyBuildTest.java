@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Holds the committed module to the policy's text, and runs the policy's own tests; both with the program {@code opa}. */
 class PolicyBuildTest {
     private static final Path HOME = OpaProgram.HOME;
-    private static final Path APP = HOME.resolve("server/app");
+    private static final Path APP = HOME.resolve("server/api");
     private static final Path RESOURCES = APP.resolve("src/main/resources/policy");
 
     @Test

@@ -3,7 +3,7 @@ package dev.trimtab.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.api.rest.http.HttpsCertificate;
-import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.api.rest.http.TlsSettings;
 import dev.trimtab.store.tls.TestCertificate;
 import java.nio.file.Path;
 import org.eclipse.jetty.server.Server;
@@ -20,7 +20,7 @@ class HttpsCertificateTest {
         TestCertificate first = TestCertificate.make(folder, "first");
         TestCertificate next = TestCertificate.make(folder, "next");
         var server = new Server();
-        try (var certificate = new HttpsCertificate(new ServerConfig.Tls(first.certificate(), first.key()))) {
+        try (var certificate = new HttpsCertificate(new TlsSettings(first.certificate(), first.key()))) {
             var connector = new ServerConnector(server, certificate.jetty());
             server.addConnector(connector);
             server.start();

@@ -19,7 +19,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
 /** Sends what Java's client would not: malformed URLs and requests. */
-final class RawHttp {
+public final class RawHttp {
     private RawHttp() {}
 
     static Answer get(RestFixture rest, String path) throws IOException {
@@ -29,7 +29,7 @@ final class RawHttp {
                         + RestFixture.basic("admin") + "\r\n\r\n");
     }
 
-    static Answer send(RestFixture rest, String request) throws IOException {
+    public static Answer send(RestFixture rest, String request) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), rest.port())) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             var bytes = new ByteArrayOutputStream();

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.audit.AuditSettings;
 import dev.trimtab.api.cluster.status.ClusterStatus;
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.feature.Features;
 import dev.trimtab.api.identity.Account;
 import dev.trimtab.api.identity.Credentials;
 import dev.trimtab.api.identity.Identities;
@@ -13,12 +15,12 @@ import dev.trimtab.api.identity.Tokens;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.instruments.TelemetrySettings;
 import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.platform.Infrastructure;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.http.RestSettings;
-import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -26,20 +28,14 @@ import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
-import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.event.Events;
-import dev.trimtab.core.history.History;
-import dev.trimtab.core.past.PastService;
-import dev.trimtab.core.pick.PickService;
 import dev.trimtab.core.plugin.Plugins;
-import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Backends;
-import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
+import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.ChangeFeed;
@@ -49,8 +45,6 @@ import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
-import dev.trimtab.feature.gitops.GitOps;
-import dev.trimtab.feature.telemetry.Telemetry;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
@@ -59,8 +53,8 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Login;
-import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,6 +73,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,18 +82,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Users: {@code admin} may do everything, {@code reader} may read {@code acme} without its templates, {@code berliner} one site of it,
  * {@code writer} everything but undoing and secrets, {@code nobody} nothing, {@code stranger} everything on another target, {@code umbrella}, which does not exist.
  */
-final class RestFixture implements AutoCloseable {
-    static final ObjectMapper JSON = new ObjectMapper();
-    static final int EVENT_READERS_MAX = 4;
+public final class RestFixture implements AutoCloseable {
+    public static final ObjectMapper JSON = new ObjectMapper();
+    public static final int EVENT_READERS_MAX = 4;
     /** An origin whose pages may use the server. */
-    static final String OTHER_SITE = "https://portal.example.org";
+    public static final String OTHER_SITE = "https://portal.example.org";
 
     private static final String PASSWORD = TestAccounts.PASSWORD;
     /** Name and password of the administrator. */
-    static final String SIGN_IN = "admin:" + PASSWORD;
+    public static final String SIGN_IN = "admin:" + PASSWORD;
 
     private static final Principal ADMIN = new Principal("admin", Set.of(Account.ADMINISTRATOR), "test");
-    final Supervisor supervisor = new Supervisor();
+    public final Supervisor supervisor = new Supervisor();
 
     private static final Map<String, Set<String>> USERS = Map.of(
             "admin", Set.of(Account.ADMINISTRATOR),
@@ -113,32 +108,42 @@ final class RestFixture implements AutoCloseable {
 
     private static final List<ServedModel> OTHERS = List.of(served(new Aether21Plugin().describe()), served(probe()));
 
-    final List<TargetResult> answers = new ArrayList<>();
-    boolean hasBackend;
+    public final List<TargetResult> answers = new ArrayList<>();
+    public boolean hasBackend;
 
-    @Nullable Drift drift;
+    public @Nullable Drift drift;
 
-    DeviceConfiguration device = new DeviceConfiguration("{}", List.of());
-    final List<TargetId> corrected = new ArrayList<>();
+    public DeviceConfiguration device = new DeviceConfiguration("{}", List.of());
+    public final List<TargetId> corrected = new ArrayList<>();
     /** Writes that the transaction service has allowed or refused. */
-    final AtomicInteger writes = new AtomicInteger();
+    public final AtomicInteger writes = new AtomicInteger();
 
-    volatile boolean isHeapFree = true;
-    final RequestMemory memory = new RequestMemory(160 << 20, _ -> isHeapFree);
-    final ConfigStore store = ConfigStore.inMemory();
+    public volatile boolean isHeapFree = true;
+    public final RequestMemory memory = new RequestMemory(160 << 20, _ -> isHeapFree);
+    public final ConfigStore store = ConfigStore.inMemory();
     private final TransactionService transactions;
-    private final Workflows workflows;
+
     private final RestServer server;
-    private final Telemetry telemetry;
+    public final Platform platform;
+    private final CloseStack parts = new CloseStack();
     private final HttpClient client = HttpClient.newHttpClient();
     private final Identities identities;
     private final AuditLog audit;
 
-    RestFixture(java.nio.file.Path folder) {
+    public RestFixture(java.nio.file.Path folder) {
         this(folder, 0);
     }
 
-    RestFixture(java.nio.file.Path folder, int requestsPerSecond) {
+    public RestFixture(java.nio.file.Path folder, int requestsPerSecond) {
+        this(folder, requestsPerSecond, List.of());
+    }
+
+    public RestFixture(java.nio.file.Path folder, List<Function<Platform, Feature>> features) {
+        this(folder, 0, features);
+    }
+
+    public RestFixture(java.nio.file.Path folder, int requestsPerSecond, List<Function<Platform, Feature>> makers) {
+        var library = new Library();
         var models = new Models(SYSTEM, OTHERS);
         var targets = new Targets(new ChangeFeed(1000));
         Clock clock = Clock.systemUTC();
@@ -147,7 +152,7 @@ final class RestFixture implements AutoCloseable {
         transactions = new TransactionService(
                 store,
                 models,
-                Workflows.checked(Plugins.NONE, store, models, targets, authorizer),
+                Workflows.checked(Plugins.NONE, store, models, targets, authorizer, library),
                 targets,
                 this::accessAndCount,
                 audit,
@@ -158,69 +163,40 @@ final class RestFixture implements AutoCloseable {
 
         identities = Identities.of(
                 store, authorizer, Tokens.open(store, Tokens.Settings.DEFAULT, clock), List.of(), audit, clock);
-        var reads = new ReadService(targets, authorizer, audit);
-        var history = new History(store, targets, models, authorizer);
-        var changeSets = new ChangeSets(store, transactions, reads, clock);
-        workflows = new Workflows(
-                new WorkflowServices(store, targets, transactions, reads, _ -> false, clock), models, authorizer);
-        workflows.start();
-        telemetry = new Telemetry(
-                new Instruments(TelemetrySettings.DEFAULT),
-                new Telemetry.Services(
-                        store,
-                        targets,
-                        models,
-                        authorizer,
-                        transactions,
-                        changeSets,
-                        workflows,
-                        supervisor,
-                        Login.Source.NONE,
-                        clock));
-        var services = new RestServices(
-                identities,
-                Optional.empty(),
+        platform = new Platform(new Infrastructure(
+                store,
+                targets,
+                models,
+                Plugins.NONE,
+                authorizer,
                 audit,
                 transactions,
-                reads,
-                history,
-                new PastService(store, models, reads),
-                new Events(store, history, reads, targets, models, changeSets, EVENT_READERS_MAX),
-                new PickService(Plugins.NONE),
-                changeSets,
-                new Approvals(
-                        new Approvals.Services(store, targets, models, authorizer, transactions, changeSets, clock)),
-                workflows,
-                GitOps.of(new GitOps.Parts(
-                        store,
-                        targets,
-                        models,
-                        authorizer,
-                        transactions,
-                        reads,
-                        workflows,
-                        new UnrestoredTargets(store, _ -> {}),
-                        folder,
-                        folder.resolve("git"))),
-                models,
-                authorizer,
-                new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
                 new AnsweringBackends(),
+                Set.of("probe-adapter"),
+                new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
+                identities,
+                Optional.empty(),
+                Login.Source.NONE,
+                library,
                 memory,
                 supervisor,
                 () -> ClusterStatus.SINGLE_NODE,
-                telemetry);
+                new Instruments(TelemetrySettings.DEFAULT),
+                EVENT_READERS_MAX,
+                clock));
+        Features features = parts.keep(new Features(platform, makers));
+        parts.keep(platform.workflows()).start();
+        parts.keep(features.start());
         var settings = new RestSettings(
                 "127.0.0.1",
                 0,
                 Optional.empty(),
-                new ServerConfig.Http(
-                        Set.of(OTHER_SITE), Optional.empty(), new Proxies(List.of()), 6, requestsPerSecond),
+                new HttpSettings(Set.of(OTHER_SITE), Optional.empty(), new Proxies(List.of()), 6, requestsPerSecond),
                 1 << 20,
                 Duration.ofSeconds(60),
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(1));
-        server = RestServer.start(settings, services);
+        server = RestServer.start(settings, platform, features.all());
         put("/system/v1.0.x/system/system/targets/target/acme", "{'model': 'aether', 'version': '2.1.0'}");
         put("/system/v1.0.x/system/system/targets/target/probe", "{'model': 'probe', 'version': '1.0.0'}");
     }
@@ -338,7 +314,7 @@ final class RestFixture implements AutoCloseable {
     }
 
     /** Each user's token is asked for once. */
-    String token(String user) {
+    public String token(String user) {
         return identities
                 .sessions()
                 .login(new Credentials.Basic(user, PASSWORD), Origin.SERVER)
@@ -346,37 +322,37 @@ final class RestFixture implements AutoCloseable {
     }
 
     /** Ends the tokens of a user. */
-    void changePassword(String user) {
+    public void changePassword(String user) {
         identities.people().setPassword(ADMIN, user, Optional.of(PASSWORD + "!"));
     }
 
-    static String basic(String user) {
+    public static String basic(String user) {
         byte[] pair = (user + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8);
         return "Basic " + java.util.Base64.getEncoder().encodeToString(pair);
     }
 
-    URI uri(String path) {
+    public URI uri(String path) {
         return URI.create("http://127.0.0.1:" + server.port() + path);
     }
 
-    RestServer server() {
+    public RestServer server() {
         return server;
     }
 
-    int port() {
+    public int port() {
         return server.port();
     }
 
-    ConfigStore store() {
+    public ConfigStore store() {
         return store;
     }
 
     /** A request of {@code admin}; {@code '} in the body stands for {@code "}. */
-    Answer send(String method, String path, String body, String... headers) {
+    public Answer send(String method, String path, String body, String... headers) {
         return sendAs(basic("admin"), method, path, body, headers);
     }
 
-    Answer sendAs(String authorization, String method, String path, String body, String... headers) {
+    public Answer sendAs(String authorization, String method, String path, String body, String... headers) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri(path)).method(method, BodyPublishers.ofString(body.replace('\'', '"')));
         if (!authorization.isEmpty()) {
@@ -394,41 +370,41 @@ final class RestFixture implements AutoCloseable {
         }
     }
 
-    Answer get(String path, String... headers) {
+    public Answer get(String path, String... headers) {
         return send("GET", path, "", headers);
     }
 
-    Answer put(String path, String body, String... headers) {
+    public Answer put(String path, String body, String... headers) {
         return send("PUT", path, body, headers);
     }
 
-    Answer post(String path, String body, String... headers) {
+    public Answer post(String path, String body, String... headers) {
         return send("POST", path, body, headers);
     }
 
-    Answer patch(String path, String body, String... headers) {
+    public Answer patch(String path, String body, String... headers) {
         return send("PATCH", path, body, headers);
     }
 
-    Answer delete(String path, String... headers) {
+    public Answer delete(String path, String... headers) {
         return send("DELETE", path, "", headers);
     }
 
     /** What the server answered. */
-    record Answer(HttpResponse<String> response) {
-        int status() {
+    public record Answer(HttpResponse<String> response) {
+        public int status() {
             return response.statusCode();
         }
 
-        String header(String name) {
+        public String header(String name) {
             return response.headers().firstValue(name).orElse("");
         }
 
-        String text() {
+        public String text() {
             return response.body();
         }
 
-        JsonNode json() {
+        public JsonNode json() {
             try {
                 return JSON.readTree(response.body());
             } catch (IOException e) {
@@ -437,7 +413,7 @@ final class RestFixture implements AutoCloseable {
         }
 
         /** Last part of a problem's type; empty when the answer is no problem. */
-        String problem() {
+        public String problem() {
             String type = header("content-type").startsWith("application/problem+json")
                     ? json().path("type").asText()
                     : "";
@@ -447,9 +423,8 @@ final class RestFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        telemetry.close();
         server.close();
-        workflows.close();
+        parts.close();
         transactions.close();
         store.close();
         client.close();

@@ -26,6 +26,8 @@ import dev.trimtab.model.Value;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.Library;
+import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +54,7 @@ final class Configured implements AutoCloseable {
             ServedModel.of(SystemModel.load()),
             List.of(ServedModel.of(LoadedModel.load(new Aether21Plugin().describe()))));
     private final Authorizer authorizer;
+    private final Library library = new Library();
     private final TransactionService transactions;
 
     /** Where everybody may do everything. */
@@ -64,7 +67,7 @@ final class Configured implements AutoCloseable {
         transactions = new TransactionService(
                 store,
                 models,
-                Workflows.checked(Plugins.NONE, store, models, targets, authorizer),
+                Workflows.checked(Plugins.NONE, store, models, targets, authorizer, library),
                 targets,
                 authorizer,
                 Clock.systemUTC(),
@@ -86,7 +89,9 @@ final class Configured implements AutoCloseable {
                         transactions,
                         reads(),
                         _ -> hasBackends,
-                        () -> Instant.now().plus(ahead)),
+                        () -> Instant.now().plus(ahead),
+                        library,
+                        Login.Source.NONE),
                 models,
                 authorizer);
     }

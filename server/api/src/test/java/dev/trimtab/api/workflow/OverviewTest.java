@@ -15,6 +15,7 @@ import dev.trimtab.workflow.runtime.Definitions;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.InstanceCounts;
 import dev.trimtab.workflow.runtime.Instances;
+import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,7 @@ final class OverviewTest {
                 instances.commit(instances.creation(ended(i)));
             }
 
-            new InstanceCounts(server.targets, new Definitions(server.targets), instances)
+            new InstanceCounts(server.targets, new Definitions(server.targets, new Library()), instances)
                     .look(NOON.plusSeconds(COUNT), () -> 0);
 
             assertThat(server.store.records("").stream()
@@ -82,7 +83,8 @@ final class OverviewTest {
                 instances.commit(instances.creation(instance("i" + days, State.Status.COMPLETED, start, end)));
             }
 
-            new InstanceCounts(server.targets, new Definitions(server.targets), instances).look(NOON, () -> 0);
+            new InstanceCounts(server.targets, new Definitions(server.targets, new Library()), instances)
+                    .look(NOON, () -> 0);
 
             assertThat(instances.all()).extracting(kept -> kept.instance().id()).containsExactly("i29");
         }

@@ -1,11 +1,15 @@
 package dev.trimtab.app.start;
 
 import dev.trimtab.api.audit.AuditSettings;
+import dev.trimtab.api.gnmi.GnmiSettings;
 import dev.trimtab.api.identity.ClientCertificates;
 import dev.trimtab.api.instruments.TelemetrySettings;
 import dev.trimtab.api.oidc.OidcSettings;
 import dev.trimtab.api.policy.OpaSettings;
+import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
+import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.api.rest.http.TlsSettings;
 import dev.trimtab.core.backup.BackupSchedule;
 import dev.trimtab.core.catalog.ModelBounds;
 import dev.trimtab.core.southbound.Southbound;
@@ -75,8 +79,8 @@ public record ServerConfig(
         Address gnmi,
         Optional<TargetId> gnmiTarget,
         Address rest,
-        Http http,
-        Optional<Tls> tls,
+        HttpSettings http,
+        Optional<TlsSettings> tls,
         Optional<ClientCertificates> clients,
         Optional<OidcSettings> oidc,
         AuditSettings audit,
@@ -96,25 +100,6 @@ public record ServerConfig(
             return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + usedPort;
         }
     }
-
-    /**
-     * How REST is served.
-     *
-     * @param origins other sites whose pages may use the server like its own; {@code rest-origins}, default none
-     * @param url where people reach the server, if that is not where it listens; {@code rest-url}, default none
-     * @param proxies in front of the server that say for whom they ask; {@code rest-proxies}, default none
-     * @param compressionLevel of gzip, 0 for none; {@code rest-compression-level}, default 6
-     * @param requestsPerSecond most requests of one user in a second, 0 for any number; {@code rest-requests-per-second}, default 0
-     */
-    public record Http(
-            Set<String> origins, Optional<URI> url, Proxies proxies, int compressionLevel, int requestsPerSecond) {
-        public Http {
-            origins = Set.copyOf(origins);
-        }
-    }
-
-    /** PEM files: the certificate chain and its PKCS#8 key. */
-    public record Tls(Path certificate, Path key) {}
 
     /**
      * The bounds.
@@ -138,6 +123,23 @@ public record ServerConfig(
             int eventStreamsMax,
             int reportedLeavesMax,
             ModelBounds models) {}
+
+    /** What the gNMI edge needs of them. */
+    public GnmiSettings ofGnmi() {
+        GnmiSettings settings = GnmiSettings.at(gnmi.host(), gnmi.port())
+                .withMessageBytesMax(limits.messageBytesMax())
+                .withTarget(gnmiTarget.orElse(null));
+        return tls.map(files -> settings.with(new GnmiSettings.Tls(
+                        files.certificate(),
+                        files.key(),
+                        clients.map(ClientCertificates::authorities).orElse(null))))
+                .orElse(settings);
+    }
+
+    /** What the REST edge needs of them. */
+    public RestSettings ofRest() {
+        return new RestSettings(rest.host(), rest.port(), tls, http, limits.messageBytesMax());
+    }
 
     /** The embedded defaults. */
     public static ServerConfig defaults() {
@@ -185,7 +187,7 @@ public record ServerConfig(
     /** As {@link #read}, but only the settings that {@code trimtab cluster} needs. */
     public static ClusterSettings.Client readClusterClient(
             Optional<Path> file, Map<String, String> environment, Consumer<String> warn) {
-        return ClusterSettings.client(
+        return ClusterOptions.client(
                 new Settings(merged(file, SettingsVariables.read(environment, keys(), warn), warn)));
     }
 
@@ -206,7 +208,7 @@ public record ServerConfig(
     }
 
     private static ServerConfig parse(Settings settings) {
-        Optional<Tls> tls = settings.tls();
+        Optional<TlsSettings> tls = settings.tls();
         var config = new ServerConfig(
                 Path.of(settings.text("data", "data")),
                 settings.dataKey(Path.of(settings.text("data", "data"))),
@@ -216,7 +218,7 @@ public record ServerConfig(
                 new Address(settings.text("gnmi-address", "127.0.0.1"), settings.number("gnmi-port", 0, 65535, 9339)),
                 settings.target("gnmi-target"),
                 new Address(settings.text("rest-address", "127.0.0.1"), settings.number("rest-port", 0, 65535, 8080)),
-                new Http(
+                new HttpSettings(
                         settings.origins("rest-origins"),
                         settings.url("rest-url"),
                         settings.proxies("rest-proxies"),
@@ -229,7 +231,7 @@ public record ServerConfig(
                         settings.number("audit-days", 1, 36_500, 365),
                         (long) settings.number("audit-mebibytes", 32, 1 << 20, 1024) << 20),
                 settings.opa(),
-                ClusterSettings.read(settings),
+                ClusterOptions.read(settings),
                 settings.backups(Path.of(settings.text("data", "data"))),
                 settings.telemetry(),
                 new Limits(
@@ -382,7 +384,7 @@ public record ServerConfig(
                     number("otlp-sample-percent", 0, 100, 100));
         }
 
-        Optional<Tls> tls() {
+        Optional<TlsSettings> tls() {
             @Nullable String certificate = optional("tls-certificate");
             @Nullable String key = optional("tls-key");
             if (certificate == null && key == null) {
@@ -391,7 +393,7 @@ public record ServerConfig(
             if (certificate == null || key == null) {
                 throw new StartException("settings tls-certificate and tls-key go together; one is missing");
             }
-            var tls = new Tls(readable("tls-certificate", certificate), readable("tls-key", key));
+            var tls = new TlsSettings(readable("tls-certificate", certificate), readable("tls-key", key));
             PemTls.read(tls.certificate(), tls.key()); // finds out now what is wrong with them
             return Optional.of(tls);
         }

@@ -1,4 +1,4 @@
-/** What every part of the server is given when it starts: the settings, the core's services, and the way to say why it cannot. */
+/** The settings of the server. */
 @NullMarked
 package dev.trimtab.app.start;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.model.CommonApi;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
@@ -29,7 +28,7 @@ final class CommonApiTest {
                 .flatMap(path -> path.getValue().propertyStream().map(verb -> verb.getKey() + " " + path.getKey()))
                 .filter(operation -> !operation.startsWith("parameters "));
         Map<String, Set<HandlerType>> resources;
-        try (var rest = new RestFixture(folder)) {
+        try (var rest = AllFeatures.rest(folder)) {
             resources = rest.server().resources();
         }
         Stream<String> served = resources.entrySet().stream()

@@ -28,7 +28,7 @@ final class DeliveredWorkflowsTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        rest = new RestFixture(folder);
+        rest = AllFeatures.rest(folder);
         install("slice-from-template", Map.of("capacity", "300000000", "within", "PT5S"));
         install("rolling-change", Map.of("soak", "PT0.01S", "within", "PT1S"));
         rest.put("/aether/v2.1.x/acme/template/video", """

@@ -28,7 +28,7 @@ final class DocumentedExamplesTest {
         assumeTrue("true".equals(System.getenv("CI")) || hasCurl(), "curl is not installed");
         Matcher example = EXAMPLE.matcher(Files.readString(DOCUMENT));
         int count = 0;
-        try (var rest = new RestFixture(folder)) {
+        try (var rest = AllFeatures.rest(folder)) {
             for (; example.find(); count++) {
                 String commands = example.group(1)
                         .replace("http://127.0.0.1:8080", rest.uri("").toString())

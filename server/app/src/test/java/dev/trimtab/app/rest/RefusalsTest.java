@@ -74,7 +74,7 @@ final class RefusalsTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        rest = new RestFixture(folder);
+        rest = AllFeatures.rest(folder);
         badTokens = BadTokens.of(rest.token("admin"), rest.store);
         rest.put(ACME + "/traffic-class/video", "{'qci': 2}");
         rest.put(ACME + "/template/gold", "{'default-behavior': 'ALLOW-ALL'}");

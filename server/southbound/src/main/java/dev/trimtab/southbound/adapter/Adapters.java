@@ -19,6 +19,11 @@ public final class Adapters {
         ServiceLoader.load(Adapter.class).forEach(adapter -> builtIn.put(adapter.name(), adapter));
     }
 
+    /** The names of those that come with the server. */
+    public Set<String> builtIn() {
+        return Set.copyOf(builtIn.keySet());
+    }
+
     /** The listener stops what runs of an adapter before its jar is closed. */
     void onWithdrawn(Consumer<Adapter> listener) {
         onWithdrawn = listener;

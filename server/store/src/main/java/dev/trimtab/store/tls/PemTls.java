@@ -69,7 +69,7 @@ public record PemTls(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
-    KeyManager[] keyManagers() throws IOException, GeneralSecurityException {
+    public KeyManager[] keyManagers() throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, NO_PASSWORD);
         store.setKeyEntry("server", key, NO_PASSWORD, chain.toArray(Certificate[]::new));

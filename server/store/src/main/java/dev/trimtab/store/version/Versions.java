@@ -21,7 +21,6 @@ public record Versions(String server, int dataFormat, List<Part> models, List<Pa
     /** The format of the data folder that this release writes; see docs/upgrading.md. */
     public static final int DATA_FORMAT = 4;
 
-    private static final String ADAPTER = "adapter.";
     private static final Properties BUILD = build();
 
     /** A model or an adapter. */
@@ -32,8 +31,8 @@ public record Versions(String server, int dataFormat, List<Part> models, List<Pa
         return BUILD.getProperty("server");
     }
 
-    /** The versions of this program, with these models. */
-    public static Versions with(Collection<ModelId> models) {
+    /** The versions of this program, with these models and adapters. */
+    public static Versions with(Collection<ModelId> models, Collection<String> adapters) {
         return new Versions(
                 release(),
                 DATA_FORMAT,
@@ -41,10 +40,9 @@ public record Versions(String server, int dataFormat, List<Part> models, List<Pa
                         .map(id -> new Part(id.name(), id.version()))
                         .sorted(Comparator.comparing(Part::name).thenComparing(Part::version))
                         .toList(),
-                BUILD.stringPropertyNames().stream()
-                        .filter(key -> key.startsWith(ADAPTER))
+                adapters.stream()
                         .sorted()
-                        .map(key -> new Part(key.substring(ADAPTER.length()), BUILD.getProperty(key)))
+                        .map(name -> new Part(name, release()))
                         .toList());
     }
 

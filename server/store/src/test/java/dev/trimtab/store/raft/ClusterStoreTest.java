@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.app.TestCluster;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.store.ConfigStoreContract;
 import dev.trimtab.engine.failure.Failure;
@@ -14,6 +13,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.node.TestPorts;
 import dev.trimtab.store.tls.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class ClusterStoreTest implements ConfigStoreContract {
     @TempDir
     private Path folder;
 
-    private final NodeAddress address = new NodeAddress("127.0.0.1", TestCluster.freePorts());
+    private final NodeAddress address = new NodeAddress("127.0.0.1", TestPorts.free());
     private @Nullable Running running;
 
     private record Running(MemberFolder data, RaftMember member, MemberStore leading) {}

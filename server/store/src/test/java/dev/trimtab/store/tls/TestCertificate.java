@@ -33,7 +33,7 @@ public record TestCertificate(Path certificate, Path key) {
     }
 
     /** @param start when it begins to be valid, for two days; as keytool writes it */
-    static TestCertificate make(Path folder, String name, String subject, String start) throws Exception {
+    public static TestCertificate make(Path folder, String name, String subject, String start) throws Exception {
         Path store = folder.resolve(name + ".p12");
         keytool(
                 store,

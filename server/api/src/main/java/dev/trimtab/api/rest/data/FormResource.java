@@ -1,10 +1,10 @@
 package dev.trimtab.api.rest.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.transaction.TransactionRequest;
@@ -28,7 +28,7 @@ public final class FormResource {
     private final TransactionService transactions;
     private final PickResource picks;
 
-    public FormResource(RestServices services, PickResource picks) {
+    public FormResource(Platform services, PickResource picks) {
         this.changeSets = services.changeSets();
         this.transactions = services.transactions();
         this.picks = picks;

@@ -16,15 +16,13 @@ import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.list.Fields;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.feature.gitops.GitOps;
-import dev.trimtab.feature.gitops.settings.Owner;
-import dev.trimtab.feature.roc.AetherNumbers;
 import dev.trimtab.model.Path;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -32,7 +30,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** GET and HEAD of the resources of models. */
 public final class ModelReads {
@@ -44,11 +41,18 @@ public final class ModelReads {
     private final ListPages pages;
     private final NodeUrls urls;
     private final Fingerprints fingerprints;
-    private final GitOps gitOps;
+    private final Ownership ownership;
+    private final Dialect dialect;
 
     public ModelReads(
-            Configurations configurations, ListPages pages, NodeUrls urls, Fingerprints fingerprints, GitOps gitOps) {
-        this.gitOps = gitOps;
+            Configurations configurations,
+            ListPages pages,
+            NodeUrls urls,
+            Fingerprints fingerprints,
+            Ownership ownership,
+            Dialect dialect) {
+        this.ownership = ownership;
+        this.dialect = dialect;
         this.fingerprints = fingerprints;
         this.configurations = configurations;
         this.pages = pages;
@@ -73,9 +77,9 @@ public final class ModelReads {
         ctx.header("Vary", "Accept, Accept-Encoding, Authorization, Cookie, Origin")
                 .header("Cache-Control", "private, no-cache");
         if (request.instance().schema().config()) {
-            List<Owner> owners = gitOps.authority(visible.view().snapshot().target())
-                    .owners(request.instance().path());
-            ctx.header("Trimtab-Authority", owners.stream().map(Owner::text).collect(Collectors.joining(", ")));
+            List<String> owners = ownership.owners(
+                    visible.view().snapshot().target(), request.instance().path());
+            ctx.header("Trimtab-Authority", String.join(", ", owners));
         }
         boolean isKnown = false;
         if (!Configurations.isDraft(query)) {
@@ -120,18 +124,13 @@ public final class ModelReads {
     }
 
     /** A target may be large, so its text is sent while it is made. */
-    private static void write(Optional<Match> match, VisibleTarget visible, JsonWriter.Options options, Context ctx) {
+    private void write(Optional<Match> match, VisibleTarget visible, JsonWriter.Options options, Context ctx) {
         if (match.isEmpty()) {
             ctx.result(NO_ENTRIES);
             return;
         }
         try {
-            if (NodeUrls.isOfRoc(ctx) && !options.strict()) {
-                new AetherNumbers(visible.model().id())
-                        .toRoc(match.get().instance().schema(), visible.json(match.get(), options), ctx.outputStream());
-            } else {
-                visible.json(match.get(), options, ctx.outputStream());
-            }
+            dialect.write(ctx, visible, match.get(), options);
         } catch (IOException e) {
             throw new ClientLeftException(e);
         }

@@ -22,7 +22,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.feature.roc.AetherBodies;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
@@ -42,13 +41,16 @@ public final class ModelWrites {
     private final Conditions conditions;
     private final Changes changes;
     private final RestSettings settings;
+    private final Dialect dialect;
 
     public ModelWrites(
             Configurations configurations,
             NodeUrls urls,
             Conditions conditions,
             Changes changes,
-            RestSettings settings) {
+            RestSettings settings,
+            Dialect dialect) {
+        this.dialect = dialect;
         this.configurations = configurations;
         this.urls = urls;
         this.conditions = conditions;
@@ -84,8 +86,7 @@ public final class ModelWrites {
         if (!query.truth("create", false)) {
             request.place().entry().ifPresent(entry -> operations.add(new Operation.Require(request.target(), entry)));
         }
-        operations.addAll(
-                MergePatch.operations(request.target(), request.place(), AetherBodies.of(ctx, request), strict));
+        operations.addAll(MergePatch.operations(request.target(), request.place(), bytes(ctx, request), strict));
         change(ctx, principal, request, operations, Created.NEVER, WriteOptions.of(ctx, query, settings));
     }
 
@@ -108,8 +109,8 @@ public final class ModelWrites {
         return WriteOptions.of(ctx, urls.query(ctx, WriteOptions.PARAMETERS), settings);
     }
 
-    private static Value body(Context ctx, ModelRequest request) {
-        return new Value.Json(AetherBodies.of(ctx, request), Media.ofBody(ctx).strict());
+    private Value body(Context ctx, ModelRequest request) {
+        return new Value.Json(bytes(ctx, request), Media.ofBody(ctx).strict());
     }
 
     /** The path of the entry in the body, whose keys say where it goes. */
@@ -130,7 +131,7 @@ public final class ModelWrites {
     private enum Created {
         NEVER,
         IF_NEW,
-        /** As the users of Aether's API expect of every POST. */
+        /** Creates the node, or merges into it. */
         ALWAYS
     }
 
@@ -180,5 +181,9 @@ public final class ModelWrites {
                         .anyMatch(edit -> edit instanceof Edit.Put put
                                 && put.before() == null
                                 && put.path().contains(path));
+    }
+
+    private byte[] bytes(Context ctx, ModelRequest request) {
+        return dialect.body(ctx, request, Json.withoutByteOrderMark(ctx.bodyAsBytes()));
     }
 }

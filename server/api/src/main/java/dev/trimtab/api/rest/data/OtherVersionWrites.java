@@ -18,20 +18,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Commits changes that are written for other versions of their targets' models. Source: ADR 74. */
-final class OtherVersionWrites {
+public final class OtherVersionWrites {
     /** A translation is for one revision. If another change comes between, it is made again. */
     private static final int ATTEMPTS_MAX = 10;
 
     private final Configurations configurations;
     private final Changes changes;
 
-    OtherVersionWrites(Configurations configurations, Changes changes) {
+    public OtherVersionWrites(Configurations configurations, Changes changes) {
         this.configurations = configurations;
         this.changes = changes;
     }
 
     /** @param versions those that the operations on some targets are written for */
-    CommitResult commit(Changes.Request request, Map<TargetId, ModelId> versions) {
+    public CommitResult commit(Changes.Request request, Map<TargetId, ModelId> versions) {
         if (versions.isEmpty()) {
             return changes.commit(request);
         }

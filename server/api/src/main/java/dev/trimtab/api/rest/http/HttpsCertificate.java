@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.http;
 
-import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.store.tls.PemTls;
 import dev.trimtab.store.tls.TlsFiles;
 import java.util.concurrent.Executors;
@@ -20,7 +19,7 @@ public final class HttpsCertificate implements AutoCloseable {
             Thread.ofPlatform().daemon().name("trimtab-https").factory());
 
     /** @throws dev.trimtab.core.start.StartException when the files cannot be used */
-    public HttpsCertificate(ServerConfig.Tls files) {
+    public HttpsCertificate(TlsSettings files) {
         this.files = new TlsFiles("REST", files.certificate(), files.key());
         jetty.setSslContext(this.files.read().context());
         jetty.setCipherComparator(HTTP2Cipher.COMPARATOR);

@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.http;
 
-import dev.trimtab.app.start.ServerConfig;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,8 +18,8 @@ import java.util.Optional;
 public record RestSettings(
         String host,
         int port,
-        Optional<ServerConfig.Tls> tls,
-        ServerConfig.Http http,
+        Optional<TlsSettings> tls,
+        HttpSettings http,
         long bodyBytesMax,
         Duration waitMax,
         Duration waitDefault,
@@ -39,15 +38,8 @@ public record RestSettings(
         }
     }
 
-    public static RestSettings of(ServerConfig config) {
-        return new RestSettings(
-                config.rest().host(),
-                config.rest().port(),
-                config.tls(),
-                config.http(),
-                config.limits().messageBytesMax(),
-                WAIT_MAX,
-                WAIT_DEFAULT,
-                HEARTBEAT);
+    /** With the usual waits. */
+    public RestSettings(String host, int port, Optional<TlsSettings> tls, HttpSettings http, long bodyBytesMax) {
+        this(host, port, tls, http, bodyBytesMax, WAIT_MAX, WAIT_DEFAULT, HEARTBEAT);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.identity.AccessToken;
 import dev.trimtab.api.identity.Account;
 import dev.trimtab.api.identity.People;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.policy.Bindings;
 import dev.trimtab.api.policy.RestoredBindings;
 import dev.trimtab.api.rest.http.Body;
@@ -11,7 +12,6 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -30,12 +30,12 @@ public final class AccountResource {
     private final Bindings bindings;
     private final RestoredBindings restored;
 
-    public AccountResource(RestServices services, People.Kind kind) {
+    public AccountResource(Platform services, People.Kind kind) {
         this.people = services.identities().people();
         this.kind = kind;
         this.changeSets = services.changeSets();
         this.bindings = new Bindings(services.transactions(), services.reads());
-        this.restored = services.gitOps().restoredBindings();
+        this.restored = new RestoredBindings(services.store(), services.targets());
     }
 
     public void list(Context ctx, Principal principal) {

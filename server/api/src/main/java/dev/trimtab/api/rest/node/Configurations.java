@@ -1,8 +1,8 @@
 package dev.trimtab.api.rest.node;
 
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -33,7 +33,7 @@ public final class Configurations {
     private final ChangeSets changeSets;
     private final OtherVersions versions;
 
-    public Configurations(RestServices services) {
+    public Configurations(Platform services) {
         this.reads = services.reads();
         this.past = services.past();
         this.changeSets = services.changeSets();

@@ -110,18 +110,14 @@ public enum NodeUrls {
         }
     };
 
-    /** Below it the URLs of the model {@code aether} are served again, with answers in the forms of Aether's ROC. */
-    public static final String ROC = "/aether-roc-api";
+    /** The attribute of a request whose URL has a text before {@code /{model}}. */
+    public static final String PREFIX = "trimtab.prefix";
 
     private static final int SEGMENTS_BEFORE_PATH = 3;
 
-    /** Whether the URL of a node begins with {@link #ROC}. */
-    public static boolean isOfRoc(Context ctx) {
-        return ctx.req().getRequestURI().startsWith(ROC + "/aether/");
-    }
-
     private static List<String> segments(Context ctx) {
-        return Urls.segments(ctx.req().getRequestURI().substring(isOfRoc(ctx) ? ROC.length() : 0));
+        String prefix = ctx.attribute(PREFIX);
+        return Urls.segments(ctx.req().getRequestURI().substring(prefix == null ? 0 : prefix.length()));
     }
 
     private static ResourcePath resolve(List<String> segments, LoadedModel model) {

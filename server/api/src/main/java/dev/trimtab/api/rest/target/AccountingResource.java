@@ -2,10 +2,10 @@ package dev.trimtab.api.rest.target;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -29,7 +29,7 @@ public final class AccountingResource {
     private final ReadService reads;
     private final Backends backends;
 
-    public AccountingResource(RestServices services) {
+    public AccountingResource(Platform services) {
         this.reads = services.reads();
         this.backends = services.backends();
     }

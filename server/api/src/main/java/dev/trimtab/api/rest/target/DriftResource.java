@@ -1,10 +1,10 @@
 package dev.trimtab.api.rest.target;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
@@ -24,7 +24,7 @@ public final class DriftResource {
     private final Changes changes;
     private final RestSettings settings;
 
-    public DriftResource(RestServices services, Changes changes, RestSettings settings) {
+    public DriftResource(Platform services, Changes changes, RestSettings settings) {
         this.backends = services.backendService();
         this.changes = changes;
         this.settings = settings;

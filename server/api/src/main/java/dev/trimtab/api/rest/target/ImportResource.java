@@ -3,10 +3,10 @@ package dev.trimtab.api.rest.target;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
@@ -26,7 +26,7 @@ public final class ImportResource {
     private final Changes changes;
     private final RestSettings settings;
 
-    public ImportResource(RestServices services, Changes changes, RestSettings settings) {
+    public ImportResource(Platform services, Changes changes, RestSettings settings) {
         this.backends = services.backendService();
         this.changes = changes;
         this.settings = settings;

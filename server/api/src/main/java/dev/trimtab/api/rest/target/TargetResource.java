@@ -22,7 +22,7 @@ import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import java.util.Set;
 
-/** What can be configured: {@code /api/v1/targets}, and the shorter list at {@code /targets} that Aether's users know. */
+/** What can be configured: {@code /api/v1/targets}, and the list of their names. */
 public final class TargetResource {
     /** What {@link #json} says of a target already. */
     private static final Set<String> TOLD = Set.of("name", "model", "version");

@@ -2,11 +2,11 @@ package dev.trimtab.api.rest.transaction;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Principal;
@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Hands a decoded change to the transaction service, waits for backends where that was asked for, and answers. */
 public final class Changes {
-    private final RestServices services;
+    private final Platform services;
     private final TransactionJson json;
 
-    public Changes(RestServices services, TransactionJson json) {
+    public Changes(Platform services, TransactionJson json) {
         this.services = services;
         this.json = json;
     }

@@ -111,7 +111,7 @@ public final class WorkflowJson {
                 .put("detail", problem.detail());
     }
 
-    static ObjectNode waiting(State.Pending pending, Instance instance) {
+    public static ObjectNode waiting(State.Pending pending, Instance instance) {
         ObjectNode json = Json.object().put("since", pending.since().toString());
         put("until", pending.effect().until(), json);
         if (pending.effect() instanceof Effect.Approval approval) {

@@ -74,7 +74,7 @@ public final class WorkflowResource {
         answer(ctx, WorkflowJson.summary(instance));
     }
 
-    static ProblemException keyReused() {
+    public static ProblemException keyReused() {
         return new ProblemException(Problem.of(
                 422,
                 "key-reused",
@@ -89,7 +89,7 @@ public final class WorkflowResource {
         answer(ctx, Json.object().put("cancelled", done.cancelled()).put("left", done.left()));
     }
 
-    static void answer(Context ctx, JsonNode body) {
+    public static void answer(Context ctx, JsonNode body) {
         ctx.contentType(Media.JSON.type()).header("Cache-Control", "no-store").result(Json.bytes(body));
     }
 }

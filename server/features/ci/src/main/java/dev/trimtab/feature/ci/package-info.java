@@ -1,4 +1,4 @@
-/** What workflows need of the server to reach other systems: credentials, source repositories and probes. */
+/** Functions of workflows that ask other systems: Jenkins, repositories of charts, endpoints. */
 @NullMarked
 package dev.trimtab.feature.ci;
 

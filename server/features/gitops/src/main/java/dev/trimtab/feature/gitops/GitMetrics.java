@@ -1,6 +1,7 @@
 package dev.trimtab.feature.gitops;
 
 import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
 import java.util.function.Consumer;
 

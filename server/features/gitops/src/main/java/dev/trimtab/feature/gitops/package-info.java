@@ -1,4 +1,4 @@
-/** Configuration as code: files, repositories, authority for each path, and latching. {@link dev.trimtab.feature.gitops.GitOps} is the way in. */
+/** Configuration as code: files, repositories, authority for each path, and latching. {@link dev.trimtab.feature.gitops.control.GitOps} is the way in. */
 @NullMarked
 package dev.trimtab.feature.gitops;
 

@@ -4,6 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.controller.Controller;
@@ -12,7 +13,6 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -53,12 +53,12 @@ public final class Loops {
     }
 
     /** Puts the guard rails in force, and lets reviewers at the proposals. Called once, before any request. */
-    public void guard(TransactionService transactions) {
-        transactions.addCheck(new GuardRails(section, store, targets, changeSets, refusals));
+    WriteCheck guard() {
         changeSets.shareProposals(principal -> all().stream()
                 .filter(loop -> loop.isReviewedBy(principal))
                 .map(Loop::name)
                 .toList());
+        return new GuardRails(section, store, targets, changeSets, refusals);
     }
 
     /** Removes what is kept of loops that are gone. */

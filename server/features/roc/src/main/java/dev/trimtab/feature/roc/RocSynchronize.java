@@ -1,9 +1,9 @@
 package dev.trimtab.feature.roc;
 
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  *
  * <p>ROC takes the last segment for the host of its adapter. Here it is never an address: only configured backends are contacted.
  */
-public record RocSynchronize(RestServices services) {
+public record RocSynchronize(Platform services) {
 
     public void post(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ final class AetherPatchTest {
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        rest = new RestFixture(folder);
+        rest = new RestFixture(folder, List.of(RocFeature::new));
         rest.put("/system/v1.0.x/system/system/targets/target/other", "{'model': 'aether', 'version': '2.1.0'}");
     }
 

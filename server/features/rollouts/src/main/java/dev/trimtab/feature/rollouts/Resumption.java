@@ -75,8 +75,8 @@ public record Resumption(
                 });
     }
 
-    public static JsonNode json(List<Resumption> all) {
-        return Rollout.JSON.valueToTree(all);
+    JsonNode json() {
+        return Rollout.JSON.valueToTree(this);
     }
 
     /** Reads what {@link #json} gives; anything else is an {@link IllegalArgumentException}. */

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
+import dev.trimtab.workflow.Signature;
+import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.StepFunction;
 import dev.trimtab.workflow.runtime.StepFunction.Done;
 import dev.trimtab.workflow.runtime.StepFunction.Invocation;
@@ -34,15 +36,15 @@ public final class RolloutSteps {
         deployment = new Deployment(call.targets().apply(rollout.target()), rollout.deployment(), call.now());
     }
 
-    public static Map<String, StepFunction> functions() {
-        return Map.of(
-                "rollout.plan", RolloutSteps::plan,
-                "rollout.start-wave", call -> new RolloutSteps(call).startWave(),
-                "rollout.soak", call -> new RolloutSteps(call).soak(),
-                "rollout.finish", call -> new RolloutSteps(call).finish(),
-                "rollout.catch-up", call -> new RolloutSteps(call).catchUp(),
-                "rollout.go-back", call -> new RolloutSteps(call).goBack(),
-                "rollout.await-back", call -> new RolloutSteps(call).awaitBack());
+    static void addTo(Library library) {
+        Signature ofRollout = Signature.of("rollout");
+        library.add("rollout.plan", Signature.of("request"), RolloutSteps::plan);
+        library.add("rollout.start-wave", Signature.of("rollout", "wave"), call -> new RolloutSteps(call).startWave());
+        library.add("rollout.soak", ofRollout, call -> new RolloutSteps(call).soak());
+        library.add("rollout.finish", ofRollout, call -> new RolloutSteps(call).finish());
+        library.add("rollout.catch-up", Signature.of("rollout", "within"), call -> new RolloutSteps(call).catchUp());
+        library.add("rollout.go-back", ofRollout, call -> new RolloutSteps(call).goBack());
+        library.add("rollout.await-back", ofRollout, call -> new RolloutSteps(call).awaitBack());
     }
 
     private static Result plan(Invocation call) {

@@ -5,16 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.metrics.Metrics;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.feature.telemetry.dial.Dials;
 import dev.trimtab.feature.telemetry.dial.ScrapeTarget;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -26,7 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** What Prometheus, and a proxy in front of it, ask the server. */
-record MonitoringResource(RestServices services) {
+record MonitoringResource(Platform services, Dials dials) {
     /** nginx has 4 KiB for all headers of an answer. */
     private static final int ENTERPRISES_CHARS_MAX = 3000;
 
@@ -41,7 +42,7 @@ record MonitoringResource(RestServices services) {
         }
         ctx.header("Cache-Control", "no-store")
                 .contentType(Metrics.CONTENT_TYPE)
-                .result(services.telemetry().instruments().metrics().scrape());
+                .result(services.instruments().metrics().scrape());
     }
 
     /** {@code GET /api/v1/service-discovery}, in the form of Prometheus' {@code http_sd_configs}. */
@@ -49,7 +50,7 @@ record MonitoringResource(RestServices services) {
         Query.of(ctx, Set.of());
         ArrayNode groups = Json.array();
         for (VisibleTarget target : services.reads().all(principal, Action.READ)) {
-            for (ScrapeTarget scraped : services.telemetry().dials().scrapeTargets(target)) {
+            for (ScrapeTarget scraped : dials.scrapeTargets(target)) {
                 ObjectNode group = groups.addObject();
                 group.putArray("targets").add(scraped.address());
                 scraped.labels().forEach(group.putObject("labels")::put);
@@ -70,9 +71,7 @@ record MonitoringResource(RestServices services) {
             TargetId id = target.view().snapshot().target();
             if (!id.equals(TargetId.SYSTEM)
                     && (wanted.isEmpty() || id.value().equals(wanted))
-                    && services.telemetry()
-                            .dials()
-                            .areVisible(target, services.authorizer().decide(principal, Action.READ, id))) {
+                    && dials.areVisible(target, services.authorizer().decide(principal, Action.READ, id))) {
                 enterprises.add(id.value());
             }
         }

@@ -2,9 +2,9 @@ package dev.trimtab.feature.telemetry;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.transaction.TransactionResource;
 import dev.trimtab.api.trace.Stage;
@@ -22,13 +22,13 @@ import java.util.List;
 import java.util.Set;
 
 /** The stages of a transaction: {@code /api/v1/transactions/{index}/timeline}. */
-record TimelineResource(RestServices services) {
+record TimelineResource(Platform services) {
     void get(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         Transaction transaction = services.history()
                 .require(principal, TransactionResource.index(ctx))
                 .transaction();
-        Timelines timelines = services.telemetry().instruments().tracing().timelines();
+        Timelines timelines = services.instruments().tracing().timelines();
         ObjectNode body = Json.object().put("transaction", transaction.index());
         timelines.traceId(transaction.index()).ifPresent(trace -> body.put("trace", trace));
         List<Stage> stages = timelines.stages(transaction.index()).stream()

@@ -1,4 +1,4 @@
-/** The format and the levels of the log. */
+/** Dials, the metrics of the services, timelines of transactions, and log levels. */
 @NullMarked
 package dev.trimtab.feature.telemetry;
 

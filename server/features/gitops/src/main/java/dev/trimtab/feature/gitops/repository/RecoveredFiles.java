@@ -1,6 +1,7 @@
 package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.GitSettings;
+import dev.trimtab.core.resume.UnfinishedWork;
 import dev.trimtab.document.ConfigFiles;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.TargetFolder;
@@ -8,7 +9,6 @@ import dev.trimtab.feature.gitops.repository.RecoverySources.Read;
 import dev.trimtab.feature.gitops.repository.RecoverySources.Unread;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.feature.rollouts.Resumption;
 import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +109,7 @@ final class RecoveredFiles {
     }
 
     /** The rollouts of the restored targets, each from the repository of its target. */
-    List<Resumption> rollouts() {
+    List<UnfinishedWork.Item> rollouts() {
         return folders.keySet().stream()
                 .filter(this::isRestored)
                 .flatMap(target -> others.getOrDefault(target, given).rollouts().stream()

@@ -8,12 +8,12 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.resume.UnfinishedWork;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.LiveFiles;
@@ -23,7 +23,6 @@ import dev.trimtab.feature.gitops.plan.Planner;
 import dev.trimtab.feature.gitops.settings.Owner;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.feature.rollouts.Resumption;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
@@ -144,7 +143,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
         return targets;
     }
 
-    private static Plan withRollouts(Plan plan, List<Resumption> rollouts) {
+    private static Plan withRollouts(Plan plan, List<UnfinishedWork.Item> rollouts) {
         rollouts.forEach(rollout ->
                 plan.operations().addAll(rollout.operations(path -> leaf(plan, new TargetId(rollout.target()), path))));
         return plan;
@@ -174,7 +173,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                 .filter(files::isRestored)
                 .forEach(services.unrestored()::restored);
         return files.rollouts().stream()
-                .map(rollout -> resume(principal, rollout))
+                .map(rollout -> rollout.resume(principal))
                 .toList();
     }
 
@@ -220,17 +219,5 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
             });
         }
         return records;
-    }
-
-    private String resume(Principal principal, Resumption rollout) {
-        String name = "the rollout of " + rollout.deployment() + " " + rollout.version() + " in " + rollout.target();
-        try {
-            services.rollouts().rollouts().resume(principal, rollout);
-            return name
-                    + (rollout.paused() == null ? " goes on" : " is paused")
-                    + (rollout.healthyWave() == 0 ? " at its start" : " at wave " + rollout.healthyWave());
-        } catch (FailureException e) {
-            return name + " could not be started: " + e.failure().message();
-        }
     }
 }

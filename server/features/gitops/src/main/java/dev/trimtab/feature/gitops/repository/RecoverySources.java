@@ -4,10 +4,10 @@ import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.core.resume.UnfinishedWork;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.SealingKeys;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.feature.rollouts.Resumption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class RecoverySources implements AutoCloseable {
     sealed interface Source {}
 
     /** Its newest commit, and the rollouts that were under way. */
-    record Read(Checkout checkout, List<Resumption> rollouts) implements Source {}
+    record Read(Checkout checkout, List<UnfinishedWork.Item> rollouts) implements Source {}
 
     /** Why it cannot be used. */
     record Unread(String reason) implements Source {}
@@ -58,7 +58,7 @@ final class RecoverySources implements AutoCloseable {
             throw new BackendRefusedException("commit " + head + ": " + problem.get());
         }
         var checkout = new Checkout(remote, keys, head);
-        return new Read(checkout, RolloutProgress.read(checkout.all().get(RolloutProgress.FILE)));
+        return new Read(checkout, services.rollouts().read(checkout.all().get(RolloutProgress.FILE)));
     }
 
     /** A repository that {@code system} names; it is fetched once. */

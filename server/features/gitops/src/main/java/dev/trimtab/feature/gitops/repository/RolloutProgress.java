@@ -1,25 +1,26 @@
 package dev.trimtab.feature.gitops.repository;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.git.YamlText;
 import dev.trimtab.api.identity.Account;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.resume.UnfinishedWork;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.FileText;
-import dev.trimtab.feature.rollouts.Resumption;
-import dev.trimtab.feature.rollouts.Rollouts;
 import dev.trimtab.model.TargetId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The file {@value #FILE}: the last healthy wave of each rollout that is under way. Thread-safe. */
-public record RolloutProgress(Rollouts rollouts) {
+public record RolloutProgress(Supplier<UnfinishedWork> work) {
     static final String FILE = "rollouts.yaml";
     private static final Principal SERVER =
             new Principal(Follower.AUTHOR + "latching", Set.of(Account.ADMINISTRATOR), Authority.OF_GIT);
@@ -29,23 +30,25 @@ public record RolloutProgress(Rollouts rollouts) {
      *
      * @param kept rollouts of targets that are not restored, of which only the file knows
      */
-    String text(Predicate<TargetId> isWanted, List<Resumption> kept) {
-        List<Resumption> open = Stream.concat(
+    String text(Predicate<TargetId> isWanted, List<UnfinishedWork.Item> kept) {
+        List<UnfinishedWork.Item> open = Stream.concat(
                         kept.stream(),
-                        rollouts.list(SERVER, null, null).stream()
-                                .flatMap(progress -> Resumption.of(progress).stream())
-                                .filter(one -> isWanted.test(new TargetId(one.target()))))
-                .sorted(Comparator.comparing(Resumption::target).thenComparing(Resumption::deployment))
+                        work.get().list(SERVER).stream().filter(one -> isWanted.test(new TargetId(one.target()))))
+                .sorted(Comparator.comparing(UnfinishedWork.Item::target).thenComparing(UnfinishedWork.Item::name))
                 .toList();
-        return open.isEmpty() ? "" : YamlText.of(Resumption.json(open));
+        return open.isEmpty()
+                ? ""
+                : YamlText.of(JsonNodeFactory.instance
+                        .arrayNode()
+                        .addAll(open.stream().map(UnfinishedWork.Item::json).toList()));
     }
 
-    static List<Resumption> read(@Nullable FileText file) {
+    List<UnfinishedWork.Item> read(@Nullable FileText file) {
         try {
             return file == null
                     ? List.of()
-                    : Resumption.all(
-                            DocumentReader.DEFAULT.one(file.text().get()).json());
+                    : work.get()
+                            .read(DocumentReader.DEFAULT.one(file.text().get()).json());
         } catch (DocumentException e) {
             throw new FileException(FILE, e.line(), e.reason());
         } catch (IllegalArgumentException e) {

@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.repository;
 
+import dev.trimtab.core.resume.UnfinishedWork;
 import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.feature.rollouts.Resumption;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Set;
@@ -39,14 +39,16 @@ record UnreadTargets(Services services, RepositorySettings repository) {
     /** The text of {@value RolloutProgress#FILE}, with what a checkout has in it of the targets that are not restored. */
     String rollouts(Checkout checkout) {
         Set<TargetId> unrestored = all().keySet();
-        List<Resumption> kept;
+        List<UnfinishedWork.Item> kept;
         try {
-            kept = RolloutProgress.read(
-                            unrestored.isEmpty() ? null : checkout.all().get(RolloutProgress.FILE))
-                    .stream()
-                    .filter(rollout -> unrestored.stream()
-                            .anyMatch(target -> target.value().equals(rollout.target())))
-                    .toList();
+            kept =
+                    services
+                            .rollouts()
+                            .read(unrestored.isEmpty() ? null : checkout.all().get(RolloutProgress.FILE))
+                            .stream()
+                            .filter(rollout -> unrestored.stream()
+                                    .anyMatch(target -> target.value().equals(rollout.target())))
+                            .toList();
         } catch (FileException _) {
             kept = List.of(); // no recovery could use it either
         }

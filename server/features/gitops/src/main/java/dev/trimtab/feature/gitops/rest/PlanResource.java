@@ -3,11 +3,11 @@ package dev.trimtab.feature.gitops.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.identity.SessionResource;
@@ -21,7 +21,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.document.ConfigFiles;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.feature.gitops.GitOps;
+import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.FileText;
 import dev.trimtab.feature.gitops.files.TargetFolder;
@@ -51,8 +51,8 @@ public final class PlanResource {
     private final Changes changes;
     private final RestSettings settings;
 
-    public PlanResource(RestServices services, Changes changes, RestSettings settings) {
-        this.gitOps = services.gitOps();
+    public PlanResource(Platform services, GitOps gitOps, Changes changes, RestSettings settings) {
+        this.gitOps = gitOps;
         this.reads = services.reads();
         this.changes = changes;
         this.settings = settings;

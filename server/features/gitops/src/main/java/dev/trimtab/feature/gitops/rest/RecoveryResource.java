@@ -10,7 +10,7 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.feature.gitops.GitOps;
+import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.repository.Recovery;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;

@@ -13,7 +13,7 @@ import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.document.Sealed;
-import dev.trimtab.feature.gitops.GitOps;
+import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.files.SealingKeys;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;

@@ -1,23 +1,41 @@
 package dev.trimtab.feature.roc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.data.Dialect;
+import dev.trimtab.api.rest.http.ForPrincipal;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The body of a write at a URL of the model {@code aether}, which may be written as for Aether's ROC. */
-final class AetherBodies {
-    private AetherBodies() {}
+/** Takes bodies as Aether's ROC does, answers with its numbers below {@link RocFeature#ROOT}, and adds its {@code /values}. */
+record RocDialect(RocValues values) implements Dialect {
+    @Override
+    public ForPrincipal get(ForPrincipal ofNodes) {
+        return values.or(ofNodes);
+    }
 
-    /** The body as the model has it. That of any other request is not looked at. */
-    static byte[] of(Context ctx, ModelRequest request) {
-        byte[] body = Json.withoutByteOrderMark(ctx.bodyAsBytes());
+    @Override
+    public void write(Context ctx, VisibleTarget visible, Match match, JsonWriter.Options options) throws IOException {
+        if (ctx.attribute(NodeUrls.PREFIX) == null || options.strict()) {
+            Dialect.super.write(ctx, visible, match, options);
+        } else {
+            new AetherNumbers(visible.model().id())
+                    .toRoc(match.instance().schema(), visible.json(match, options), ctx.outputStream());
+        }
+    }
+
+    @Override
+    public byte[] body(Context ctx, ModelRequest request, byte[] body) {
         ModelId model = request.visible().model().id();
         if (request.urls() != NodeUrls.OF_MODEL
                 || !AetherNumbers.isAether(model)

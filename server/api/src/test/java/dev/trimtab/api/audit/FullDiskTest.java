@@ -1,4 +1,4 @@
-package dev.trimtab.store.raft;
+package dev.trimtab.api.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

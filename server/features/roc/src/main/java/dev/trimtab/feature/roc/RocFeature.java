@@ -1,12 +1,16 @@
 package dev.trimtab.feature.roc;
 
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.http.RestServices;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.model.ApiDocuments;
 import dev.trimtab.api.rest.model.CommonApi;
 import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.api.rest.node.SystemState;
+import dev.trimtab.api.rest.target.TargetResource;
 import dev.trimtab.engine.failure.Failure;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
@@ -18,34 +22,29 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The routes of Aether's ROC. Each is there twice: at the root, and below {@link NodeUrls#ROC}, where answers have the forms that ROC's
+ * The routes of Aether's ROC. Each is there twice: at the root, and below {@link #ROOT}, where answers have the forms that ROC's
  * generated clients expect.
  */
-public final class RocRoutes {
+public record RocFeature(Platform services) implements Feature {
+    static final String ROOT = "/aether-roc-api";
+
     private static final Map<String, String> DOCUMENTS = Map.of(
             "aether-top-level-openapi3.yaml", CommonApi.URL,
             "aether-2.0.0-openapi3.yaml", "/openapi/aether/v2.0.x.json",
             "aether-2.1.0-openapi3.yaml", "/openapi/aether/v2.1.x.json");
 
-    private RocRoutes() {}
-
-    /**
-     * Called before the routes of the models, which would take some of these.
-     *
-     * @param patch the patch of many objects
-     * @param targets lists their names
-     * @param nodes the handlers of the nodes of a model
-     */
-    public static void add(
-            ResourceRoutes routes,
-            SessionResource session,
-            RestServices services,
-            Handler patch,
-            Handler targets,
-            Map<HandlerType, Handler> nodes) {
+    @Override
+    public void routes(RestApi api) {
+        api.use(new RocDialect(new RocValues(api.configurations(), services.picks())));
+        ResourceRoutes routes = api.routes();
+        SessionResource session = api.session();
+        Handler patch =
+                session.known(new AetherPatchResource(api.configurations(), api.changes(), api.settings())::patch);
+        Handler targets =
+                session.known(new TargetResource(api.configurations(), new SystemState(services.reads()))::names);
         var transactions = new RocTransactions(services.history(), services.backends());
         var documents = new ApiDocuments(services.models());
-        for (String base : List.of("", NodeUrls.ROC)) {
+        for (String base : List.of("", ROOT)) {
             routes.add(
                     base + "/aether-roc-api",
                     Map.of(HandlerType.PATCH, base.isEmpty() ? patch : RocTransactions.answeringId(patch)));
@@ -64,12 +63,20 @@ public final class RocRoutes {
                     .forEach(name ->
                             routes.get(base + "/" + name, session.known((ctx, _) -> document(ctx, documents, name))));
         }
-        Map<HandlerType, Handler> ofRoc = new HashMap<>(nodes);
-        ofRoc.replaceAll((method, handler) -> method.equals(HandlerType.GET) || method.equals(HandlerType.OPTIONS)
-                ? handler
-                : RocTransactions.answeringId(handler));
-        routes.add(NodeUrls.ROC + "/aether/{version}/{target}", ofRoc);
-        routes.add(NodeUrls.ROC + "/aether/{version}/{target}/<path>", ofRoc);
+        Map<HandlerType, Handler> ofRoc = new HashMap<>(api.nodes(NodeUrls.OF_MODEL));
+        ofRoc.replaceAll((method, handler) -> belowRoot(
+                method.equals(HandlerType.GET) || method.equals(HandlerType.OPTIONS)
+                        ? handler
+                        : RocTransactions.answeringId(handler)));
+        routes.add(ROOT + "/aether/{version}/{target}", ofRoc);
+        routes.add(ROOT + "/aether/{version}/{target}/<path>", ofRoc);
+    }
+
+    private static Handler belowRoot(Handler handler) {
+        return ctx -> {
+            ctx.attribute(NodeUrls.PREFIX, ROOT);
+            handler.handle(ctx);
+        };
     }
 
     private static void document(Context ctx, ApiDocuments documents, String name) {

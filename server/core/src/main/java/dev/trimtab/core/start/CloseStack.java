@@ -6,12 +6,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What has been started, to be closed in the reverse order. Thread-safe. */
-final class Parts implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Parts.class);
+public final class CloseStack implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(CloseStack.class);
 
     private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
 
-    <T extends AutoCloseable> T keep(T part) {
+    public <T extends AutoCloseable> T keep(T part) {
         parts.push(part);
         return part;
     }

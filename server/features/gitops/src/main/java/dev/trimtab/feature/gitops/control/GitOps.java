@@ -1,48 +1,40 @@
-package dev.trimtab.feature.gitops;
+package dev.trimtab.feature.gitops.control;
 
 import dev.trimtab.api.policy.RestoredBindings;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.history.VisibleChanges;
-import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.southbound.UnrestoredTargets;
-import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.feature.gitops.authority.Authorities;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.authority.AuthorityCheck;
 import dev.trimtab.feature.gitops.authority.Overrides;
-import dev.trimtab.feature.gitops.files.SealingKeys;
 import dev.trimtab.feature.gitops.latch.Observer;
 import dev.trimtab.feature.gitops.plan.Exporter;
 import dev.trimtab.feature.gitops.plan.Planner;
 import dev.trimtab.feature.gitops.repository.Recovery;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
-import dev.trimtab.feature.gitops.repository.RolloutProgress;
 import dev.trimtab.feature.gitops.repository.Services;
 import dev.trimtab.feature.gitops.settings.Owner;
 import dev.trimtab.feature.gitops.settings.Place;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.feature.rollouts.Rollouts;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +51,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a controller for each repository in {@code /system/git}, and decides who may steer them. Thread-safe. */
-public final class GitOps implements AutoCloseable {
+public final class GitOps implements Ownership, AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(250);
     private static final Duration SYNC_WAIT = Duration.ofSeconds(50);
 
@@ -68,49 +60,14 @@ public final class GitOps implements AutoCloseable {
     private final ReadService reads;
     private final Planner planner;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
-    private @Nullable Supervisor supervisor;
-    private @Nullable Supervised watcher;
+    private final Supervisor by;
+    private boolean isRunning;
     private @Nullable Repositories started;
 
     private record Running(RepositoryController controller, Supervised supervised) {}
 
-    /**
-     * What it needs of the server.
-     *
-     * @param credentials has the folders of credentials
-     * @param clones gets a cache of each repository
-     */
-    public record Parts(
-            ConfigStore store,
-            Targets targets,
-            Models models,
-            Authorizer authorizer,
-            TransactionService transactions,
-            ReadService reads,
-            Workflows workflows,
-            UnrestoredTargets unrestored,
-            java.nio.file.Path credentials,
-            java.nio.file.Path clones) {}
-
-    /** From here on, no edge can change what Git owns. */
-    public static GitOps of(Parts parts) {
-        InstantSource clock = InstantSource.system();
-        var services = new Services(
-                parts.store(),
-                parts.targets(),
-                parts.transactions(),
-                new PastService(parts.store(), parts.models(), parts.reads()),
-                new Authorities(parts.targets(), parts.models(), new Overrides(parts.store(), clock)),
-                new SealingKeys(parts.store()),
-                new RolloutProgress(new Rollouts(parts.workflows(), parts.reads(), parts.transactions(), clock)),
-                parts.unrestored(),
-                parts.credentials(),
-                parts.clones(),
-                clock);
-        return new GitOps(services, parts.reads(), parts.models(), parts.authorizer());
-    }
-
-    private GitOps(Services services, ReadService reads, Models models, Authorizer authorizer) {
+    public GitOps(Services services, ReadService reads, Models models, Authorizer authorizer, Supervisor supervisor) {
+        this.by = supervisor;
         this.services = services;
         this.reads = reads;
         this.authorizer = authorizer;
@@ -121,27 +78,27 @@ public final class GitOps implements AutoCloseable {
                 services.authorities(),
                 new Observer(services.targets()),
                 services.keys());
-        services.transactions()
-                .addCheck(new AuthorityCheck(
-                        services.authorities(),
-                        services.targets(),
-                        authorizer,
-                        (repository, command) -> controller(repository.name()).propose(command)));
     }
 
-    public void start(Supervisor by) {
-        synchronized (this) {
-            supervisor = by;
-        }
-        watcher = by.start(
-                Periodic.onLeader("git-settings", LOOK, this::followSettings).startingNow());
+    /** With it, no edge can change what Git owns. */
+    public WriteCheck check() {
+        return new AuthorityCheck(
+                services.authorities(),
+                services.targets(),
+                authorizer,
+                (repository, command) -> controller(repository.name()).propose(command));
+    }
+
+    /** Starts and stops the controllers of the repositories; none runs before it is asked for. */
+    public synchronized Controller watcher() {
+        isRunning = true;
+        return Periodic.onLeader("git-settings", LOOK, this::followSettings).startingNow();
     }
 
     /** A controller whose settings have changed is replaced. */
     private synchronized void followSettings() {
         Repositories wanted = services.authorities().repositories();
-        Supervisor by = supervisor;
-        if (by == null || wanted.equals(started)) {
+        if (!isRunning || wanted.equals(started)) {
             return;
         }
         for (Running one : List.copyOf(running.values())) {
@@ -183,6 +140,12 @@ public final class GitOps implements AutoCloseable {
         return services.authorities().of(target);
     }
 
+    @Override
+    public List<String> owners(TargetId target, Path path) {
+        return authority(target).owners(path).stream().map(Owner::text).toList();
+    }
+
+    @Override
     public boolean isOfEnvironment(TargetId target, Path leaf) {
         return authority(target).at(leaf).owner() == Owner.ENVIRONMENT;
     }
@@ -317,7 +280,7 @@ public final class GitOps implements AutoCloseable {
         return new Recovery(services, planner, restoredBindings()).run(principal, request.get());
     }
 
-    public RestoredBindings restoredBindings() {
+    private RestoredBindings restoredBindings() {
         return new RestoredBindings(services.store(), services.targets());
     }
 
@@ -355,14 +318,9 @@ public final class GitOps implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        if (watcher != null) {
-            watcher.close();
-        }
-        synchronized (this) {
-            supervisor = null;
-            running.values().forEach(one -> one.supervised().close());
-            running.clear();
-        }
+    public synchronized void close() {
+        isRunning = false;
+        running.values().forEach(one -> one.supervised().close());
+        running.clear();
     }
 }

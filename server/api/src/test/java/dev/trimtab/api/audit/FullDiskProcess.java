@@ -1,18 +1,18 @@
-package dev.trimtab.store.raft;
+package dev.trimtab.api.audit;
 
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
 import static dev.trimtab.core.store.ConfigStoreContract.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.trimtab.api.audit.AuditLog;
-import dev.trimtab.api.audit.AuditSettings;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditQuery;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.store.raft.RaftConfigStore;
+import dev.trimtab.store.raft.RaftSettings;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,202 @@
+package dev.trimtab.api.platform;
+
+import dev.trimtab.api.audit.AuditLog;
+import dev.trimtab.api.cluster.status.ClusterStatus;
+import dev.trimtab.api.identity.Identities;
+import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.oidc.SignIns;
+import dev.trimtab.core.approval.Approvals;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.backup.Backups;
+import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.event.Events;
+import dev.trimtab.core.history.History;
+import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.pick.PickService;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.resume.UnfinishedWork;
+import dev.trimtab.core.southbound.BackendService;
+import dev.trimtab.core.southbound.Backends;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.workflow.runtime.Library;
+import dev.trimtab.workflow.runtime.Login;
+import dev.trimtab.workflow.runtime.WorkflowServices;
+import dev.trimtab.workflow.runtime.Workflows;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The services of a leader, without its features. Thread-safe. */
+public final class Platform {
+    private final Infrastructure base;
+    private final ReadService reads;
+    private final History history;
+    private final PastService past;
+    private final Events events;
+    private final PickService picks;
+    private final ChangeSets changeSets;
+    private final Approvals approvals;
+    private final Workflows workflows;
+    private volatile Ownership ownership = Ownership.USERS;
+    private volatile UnfinishedWork unfinishedWork = UnfinishedWork.NONE;
+
+    /** Starts nothing. */
+    public Platform(Infrastructure base) {
+        this.base = base;
+        ConfigStore store = base.store();
+        Targets targets = base.targets();
+        reads = new ReadService(targets, base.authorizer(), base.audit());
+        history = new History(store, targets, base.models(), base.authorizer());
+        past = new PastService(store, base.models(), reads);
+        picks = new PickService(base.plugins());
+        changeSets = new ChangeSets(store, base.transactions(), reads, base.clock());
+        events = new Events(store, history, reads, targets, base.models(), changeSets, base.eventStreamsMax());
+        approvals = new Approvals(new Approvals.Services(
+                store, targets, base.models(), base.authorizer(), base.transactions(), changeSets, base.clock()));
+        workflows = new Workflows(
+                new WorkflowServices(
+                        store,
+                        targets,
+                        base.transactions(),
+                        reads,
+                        base.backends()::drives,
+                        base.clock(),
+                        base.library(),
+                        base.logins()),
+                base.models(),
+                base.authorizer());
+    }
+
+    /** For the one feature that knows who owns values. */
+    public void provide(Ownership port) {
+        ownership = port;
+    }
+
+    /** For the one feature that has such work. */
+    public void provide(UnfinishedWork port) {
+        unfinishedWork = port;
+    }
+
+    public BackendService backendService() {
+        return new BackendService(backends(), reads, transactions());
+    }
+
+    public ReadService reads() {
+        return reads;
+    }
+
+    public History history() {
+        return history;
+    }
+
+    public PastService past() {
+        return past;
+    }
+
+    public Events events() {
+        return events;
+    }
+
+    public PickService picks() {
+        return picks;
+    }
+
+    public ChangeSets changeSets() {
+        return changeSets;
+    }
+
+    public Approvals approvals() {
+        return approvals;
+    }
+
+    public Workflows workflows() {
+        return workflows;
+    }
+
+    public Ownership ownership() {
+        return ownership;
+    }
+
+    public UnfinishedWork unfinishedWork() {
+        return unfinishedWork;
+    }
+
+    public ConfigStore store() {
+        return base.store();
+    }
+
+    public Targets targets() {
+        return base.targets();
+    }
+
+    public Models models() {
+        return base.models();
+    }
+
+    public Authorizer authorizer() {
+        return base.authorizer();
+    }
+
+    public AuditLog audit() {
+        return base.audit();
+    }
+
+    public TransactionService transactions() {
+        return base.transactions();
+    }
+
+    public Backends backends() {
+        return base.backends();
+    }
+
+    public Set<String> adapters() {
+        return base.adapters();
+    }
+
+    public Backups backups() {
+        return base.backups();
+    }
+
+    public Identities identities() {
+        return base.identities();
+    }
+
+    public Optional<SignIns> signIns() {
+        return base.signIns();
+    }
+
+    public Login.Source logins() {
+        return base.logins();
+    }
+
+    public RequestMemory memory() {
+        return base.memory();
+    }
+
+    public Supervisor supervisor() {
+        return base.supervisor();
+    }
+
+    public Supplier<ClusterStatus> cluster() {
+        return base.cluster();
+    }
+
+    public Instruments instruments() {
+        return base.instruments();
+    }
+
+    public InstantSource clock() {
+        return base.clock();
+    }
+
+    public Library library() {
+        return base.library();
+    }
+}

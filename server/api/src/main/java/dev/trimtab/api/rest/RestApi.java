@@ -1,0 +1,100 @@
+package dev.trimtab.api.rest;
+
+import static io.javalin.http.HandlerType.DELETE;
+import static io.javalin.http.HandlerType.GET;
+import static io.javalin.http.HandlerType.OPTIONS;
+import static io.javalin.http.HandlerType.PATCH;
+import static io.javalin.http.HandlerType.POST;
+import static io.javalin.http.HandlerType.PUT;
+
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.data.Conditions;
+import dev.trimtab.api.rest.data.Dialect;
+import dev.trimtab.api.rest.data.ListPages;
+import dev.trimtab.api.rest.data.ModelReads;
+import dev.trimtab.api.rest.data.ModelWrites;
+import dev.trimtab.api.rest.http.Fingerprints;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.node.Configurations;
+import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.core.list.ListService;
+import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
+import java.util.Map;
+
+/** What resources are added to and built from, while the REST server starts. */
+public final class RestApi {
+    private final Platform platform;
+    private final RestSettings settings;
+    private final ResourceRoutes routes;
+    private final SessionResource session;
+    private final TransactionJson json;
+    private final Changes changes;
+    private final Configurations configurations;
+    private final ListPages pages;
+    private final Fingerprints fingerprints;
+    private Dialect dialect = Dialect.NONE;
+
+    RestApi(Platform platform, RestSettings settings, ResourceRoutes routes, SessionResource session) {
+        this.platform = platform;
+        this.settings = settings;
+        this.routes = routes;
+        this.session = session;
+        this.json = new TransactionJson(platform.backends());
+        this.changes = new Changes(platform, json);
+        this.configurations = new Configurations(platform);
+        this.pages = new ListPages(new ListService(platform.reads()));
+        this.fingerprints = new Fingerprints(platform.identities().keyedHash());
+    }
+
+    /** Sets the dialect of the handlers that {@link #nodes} makes from now on. */
+    public void use(Dialect other) {
+        dialect = other;
+    }
+
+    /** The handlers of every node of a target. */
+    public Map<HandlerType, Handler> nodes(NodeUrls urls) {
+        var reads = new ModelReads(configurations, pages, urls, fingerprints, platform.ownership(), dialect);
+        ModelWrites writes = writes(urls);
+        return Map.of(
+                GET, session.known(urls == NodeUrls.OF_MODEL ? dialect.get(reads::get) : reads::get),
+                PUT, session.conditional(writes::put),
+                POST, session.conditional(writes::post),
+                PATCH, session.conditional(writes::patch),
+                DELETE, session.conditional(writes::delete),
+                OPTIONS, session.conditional(reads::options));
+    }
+
+    ModelWrites writes(NodeUrls urls) {
+        var conditions = new Conditions(configurations, platform.past(), fingerprints, changes);
+        return new ModelWrites(configurations, urls, conditions, changes, settings, dialect);
+    }
+
+    public RestSettings settings() {
+        return settings;
+    }
+
+    public ResourceRoutes routes() {
+        return routes;
+    }
+
+    public SessionResource session() {
+        return session;
+    }
+
+    public TransactionJson json() {
+        return json;
+    }
+
+    public Changes changes() {
+        return changes;
+    }
+
+    public Configurations configurations() {
+        return configurations;
+    }
+}

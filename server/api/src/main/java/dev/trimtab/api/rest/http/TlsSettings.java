@@ -1,0 +1,6 @@
+package dev.trimtab.api.rest.http;
+
+import java.nio.file.Path;
+
+/** PEM files: the certificate chain and its PKCS#8 key. */
+public record TlsSettings(Path certificate, Path key) {}

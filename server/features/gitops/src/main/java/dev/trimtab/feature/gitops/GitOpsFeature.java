@@ -1,0 +1,114 @@
+package dev.trimtab.feature.gitops;
+
+import static io.javalin.http.HandlerType.DELETE;
+import static io.javalin.http.HandlerType.GET;
+import static io.javalin.http.HandlerType.POST;
+
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.southbound.UnrestoredTargets;
+import dev.trimtab.feature.gitops.authority.Authorities;
+import dev.trimtab.feature.gitops.authority.Overrides;
+import dev.trimtab.feature.gitops.control.GitOps;
+import dev.trimtab.feature.gitops.files.SealingKeys;
+import dev.trimtab.feature.gitops.repository.RolloutProgress;
+import dev.trimtab.feature.gitops.repository.Services;
+import dev.trimtab.feature.gitops.rest.AuthorityResource;
+import dev.trimtab.feature.gitops.rest.PlanResource;
+import dev.trimtab.feature.gitops.rest.RecoveryResource;
+import dev.trimtab.feature.gitops.rest.RepositoryResource;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps configurations as files in Git: follows repositories, and writes back to them. */
+public final class GitOpsFeature implements Feature {
+    private final Platform platform;
+    private final GitOps gitOps;
+
+    /**
+     * Makes Git the owner of what the settings give it.
+     *
+     * @param credentials has the folders of credentials
+     * @param clones gets a cache of each repository
+     */
+    public GitOpsFeature(Platform platform, UnrestoredTargets unrestored, Path credentials, Path clones) {
+        this.platform = platform;
+        var services = new Services(
+                platform.store(),
+                platform.targets(),
+                platform.transactions(),
+                platform.past(),
+                new Authorities(
+                        platform.targets(), platform.models(), new Overrides(platform.store(), platform.clock())),
+                new SealingKeys(platform.store()),
+                new RolloutProgress(platform::unfinishedWork),
+                unrestored,
+                credentials,
+                clones,
+                platform.clock());
+        gitOps =
+                new GitOps(services, platform.reads(), platform.models(), platform.authorizer(), platform.supervisor());
+        platform.provide(gitOps);
+    }
+
+    @Override
+    public List<WriteCheck> checks() {
+        return List.of(gitOps.check());
+    }
+
+    @Override
+    public List<Controller> controllers() {
+        return List.of(gitOps.watcher());
+    }
+
+    @Override
+    public void routes(RestApi api) {
+        ResourceRoutes routes = api.routes();
+        SessionResource session = api.session();
+        var plans = new PlanResource(platform, gitOps, api.changes(), api.settings());
+        routes.post("/api/v1/export", session.known(plans::export));
+        routes.post("/api/v1/plans", session.known(plans::plan));
+        routes.post("/api/v1/plans/apply", session.known(plans::apply));
+        var repositories = new RepositoryResource(gitOps);
+        routes.get("/api/v1/repositories", session.known(repositories::list));
+        routes.post("/api/v1/repositories/{name}/sync", session.administers(repositories::sync));
+        routes.post("/api/v1/repositories/{name}/webhook", repositories::webhook);
+        routes.get("/api/v1/sealing-key", session.known(repositories::publicKey));
+        routes.add(
+                "/api/v1/sealing-key/private",
+                Map.of(
+                        GET,
+                        session.administers(repositories::privateKey),
+                        POST,
+                        session.administers(repositories::addKey)));
+        var recovery = new RecoveryResource(gitOps, platform.identities().people());
+        routes.post("/api/v1/recovery", session.administers(recovery::recover));
+        routes.post("/api/v1/targets/{target}/release", session.administers(recovery::release));
+        var authority = new AuthorityResource(gitOps, platform.reads());
+        routes.get("/api/v1/targets/{target}/authority", session.known(authority::get));
+        routes.add(
+                "/api/v1/targets/{target}/overrides",
+                Map.of(
+                        POST,
+                        session.administers(authority::override),
+                        DELETE,
+                        session.administers(authority::endOverride)));
+    }
+
+    @Override
+    public void metrics(Samples samples) {
+        new GitMetrics(gitOps).accept(samples);
+    }
+
+    @Override
+    public void close() {
+        gitOps.close();
+    }
+}

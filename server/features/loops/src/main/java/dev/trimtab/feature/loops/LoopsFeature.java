@@ -1,0 +1,57 @@
+package dev.trimtab.feature.loops;
+
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.controller.Controller;
+import java.util.List;
+
+/** Keeps control loops inside their guard rails. */
+public final class LoopsFeature implements Feature {
+    private final Platform platform;
+    private final Loops loops;
+
+    public LoopsFeature(Platform platform) {
+        this.platform = platform;
+        loops = new Loops(
+                platform.store(), platform.targets(), platform.authorizer(), platform.changeSets(), platform.clock());
+        platform.workflows().refuseLoops(loops::isLoop);
+    }
+
+    @Override
+    public List<WriteCheck> checks() {
+        return List.of(loops.guard());
+    }
+
+    @Override
+    public List<Controller> controllers() {
+        return List.of(loops.cleaner());
+    }
+
+    @Override
+    public void routes(RestApi api) {
+        ResourceRoutes routes = api.routes();
+        SessionResource session = api.session();
+        var resource = new LoopResource(loops, platform.history(), api.json());
+        routes.get("/api/v1/loops", session.known(resource::list));
+        routes.get("/api/v1/loops/{name}", session.known(resource::get));
+        routes.post("/api/v1/loops/{name}/release", session.administers(resource::release));
+    }
+
+    @Override
+    public void metrics(Samples samples) {
+        Samples.Family mode = samples.gauge("loop_mode", "1 for the mode of each loop", "loop", "mode");
+        Samples.Family proposals = samples.gauge("loop_proposals", "Proposals that wait for a reviewer", "loop");
+        Samples.Family refusals =
+                samples.counter("loop_refusals", "Changes that guard rails have refused", "loop", "reason");
+        for (Loop loop : loops.all()) {
+            mode.add(1, loop.name(), Samples.word(loop.mode()));
+            proposals.add(loops.waiting(loop), loop.name());
+            loops.refusals().counts(loop.name()).forEach((reason, count) -> refusals.add(count, loop.name(), reason));
+        }
+    }
+}

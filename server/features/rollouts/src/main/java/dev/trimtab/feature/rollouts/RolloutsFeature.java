@@ -1,0 +1,62 @@
+package dev.trimtab.feature.rollouts;
+
+import static io.javalin.http.HandlerType.GET;
+import static io.javalin.http.HandlerType.POST;
+
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.workflow.runtime.Library;
+import dev.trimtab.workflow.runtime.Workflows;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Rolls a version out to clusters of the model {@code lifecycle}, wave by wave. */
+public final class RolloutsFeature implements Feature {
+    private final Workflows workflows;
+    private final Rollouts all;
+
+    public RolloutsFeature(Platform platform) {
+        workflows = platform.workflows();
+        all = new Rollouts(workflows, platform.reads(), platform.transactions(), platform.clock());
+        platform.provide(new OpenRollouts(all));
+    }
+
+    @Override
+    public void workflows(Library library) {
+        RolloutSteps.addTo(library);
+        library.add(Objects.requireNonNull(RolloutsFeature.class.getResource("rollout.yaml")));
+    }
+
+    @Override
+    public void routes(RestApi api) {
+        ResourceRoutes routes = api.routes();
+        SessionResource session = api.session();
+        var rollouts = new RolloutResource(all);
+        routes.add(
+                "/api/v1/rollouts",
+                Map.of(GET, session.known(rollouts::list), POST, session.administers(rollouts::start)));
+        routes.get("/api/v1/rollouts/{id}", session.known(rollouts::get));
+        routes.post("/api/v1/rollouts/{id}/pause", session.administers(rollouts::pause));
+        routes.post("/api/v1/rollouts/{id}/resume", session.administers(rollouts::resume));
+        routes.post("/api/v1/rollouts/{id}/abort", session.administers(rollouts::abort));
+    }
+
+    @Override
+    public void metrics(Samples samples) {
+        List<Progress.Status> open = workflows.unfinished().stream()
+                .filter(one -> one.workflow().equals(Rollouts.WORKFLOW))
+                .map(one -> new Progress(one).status())
+                .toList();
+        Samples.Family rollouts = samples.gauge("rollouts", "Rollouts that have not ended", "status");
+        for (Progress.Status status : EnumSet.range(Progress.Status.RUNNING, Progress.Status.FAILED)) {
+            rollouts.add(Collections.frequency(open, status), Samples.word(status));
+        }
+    }
+}

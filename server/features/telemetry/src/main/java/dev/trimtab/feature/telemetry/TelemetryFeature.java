@@ -1,0 +1,72 @@
+package dev.trimtab.feature.telemetry;
+
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.audit.AuditEvent;
+import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.feature.telemetry.dial.Dials;
+import java.util.List;
+
+/** Dials, log levels, timelines, and the metrics of one set of services. */
+public final class TelemetryFeature implements Feature {
+    private final Platform platform;
+    private final Dials dials;
+    private final LogLevels levels;
+
+    public TelemetryFeature(Platform platform) {
+        this.platform = platform;
+        dials = new Dials(platform.targets(), platform.logins(), platform.clock());
+        levels = new LogLevels(platform.targets());
+        Instruments instruments = platform.instruments();
+        platform.transactions().observe((stages, transaction, failure) -> {
+            instruments.tracing().answered(stages, transaction, failure != null);
+            instruments.metrics().answered(stages, transaction, failure);
+        });
+        instruments.metrics().leads(true);
+    }
+
+    @Override
+    public List<WriteCheck> checks() {
+        return List.of(dials.check(platform.models()));
+    }
+
+    @Override
+    public List<Controller> controllers() {
+        return List.of(dials.reader());
+    }
+
+    @Override
+    public void routes(RestApi api) {
+        ResourceRoutes routes = api.routes();
+        SessionResource session = api.session();
+        var monitoring = new MonitoringResource(platform, dials);
+        routes.get("/metrics", session.guarded(AuditEvent.Action.READ, monitoring::metrics));
+        routes.get("/api/v1/service-discovery", session.known(monitoring::discovery));
+        routes.get("/api/v1/proxy-auth", session.guarded(AuditEvent.Action.READ, monitoring::proxyAuth));
+        routes.get("/api/v1/transactions/{index}/timeline", session.known(new TimelineResource(platform)::get));
+        var resource = new DialResource(platform.reads(), dials);
+        routes.get("/api/v1/targets/{target}/dials", session.known(resource::list));
+        routes.get("/api/v1/targets/{target}/dials/history", session.known(resource::history));
+    }
+
+    @Override
+    public void metrics(Samples samples) {
+        new BackendMetrics(platform.targets()).accept(samples);
+        new ServiceMetrics(platform.transactions(), platform.supervisor(), platform.workflows()).accept(samples);
+        Samples.Family up = samples.gauge("dial_up", "1 if Prometheus has answered the dial's last query", "dial");
+        dials.statuses().forEach((dial, status) -> up.add(status == Dials.Status.OK ? 1 : 0, dial));
+    }
+
+    @Override
+    public void close() {
+        platform.instruments().metrics().leads(false);
+        levels.close();
+        dials.close();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.trimtab.workflow.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.workflow.Definition;
+import dev.trimtab.workflow.FaultyDefinitionException;
+import dev.trimtab.workflow.Signature;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/** What features add to the engine: functions, and workflows that run without being configured. Thread-safe. */
+public final class Library {
+    private final Map<String, Signature> signatures = new ConcurrentHashMap<>();
+    private final Map<String, StepFunction> functions = new ConcurrentHashMap<>();
+    private final Map<String, Workflow> byText = new ConcurrentHashMap<>();
+
+    public void add(String name, Signature signature, StepFunction function) {
+        if (functions.putIfAbsent(name, function) != null) {
+            throw new IllegalStateException("there is a function " + name + " already");
+        }
+        signatures.put(name, signature);
+    }
+
+    /**
+     * Adds a workflow, after its functions. Instances outlive an upgrade, so a released definition is never edited: a change is another
+     * version beside it.
+     *
+     * @param file has its entry as {@code value}, like the files of {@code workflow/library}
+     */
+    public void add(URL file) {
+        try (InputStream in = file.openStream()) {
+            Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
+            JsonNode entry = new ObjectMapper().valueToTree(document).path("value");
+            String text = entry.path("definition").asText();
+            byText.put(text, Workflow.of(parse(text), entry));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (FaultyDefinitionException e) {
+            throw new IllegalStateException("a built-in workflow has mistakes: " + e.faults(), e);
+        }
+    }
+
+    /** Reads and checks a new definition. */
+    public Definition parse(String yaml) throws FaultyDefinitionException {
+        return Definition.parse(yaml, signatures);
+    }
+
+    Optional<StepFunction> function(String name) {
+        return Optional.ofNullable(functions.get(name));
+    }
+
+    Stream<Workflow> workflows() {
+        return byText.values().stream();
+    }
+
+    boolean hasDefinition(@Nullable String text) {
+        return text != null && byText.containsKey(text);
+    }
+}
