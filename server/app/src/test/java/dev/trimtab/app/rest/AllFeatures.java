@@ -1,6 +1,5 @@
 package dev.trimtab.app.rest;
 
-import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.app.FeatureList;
 import dev.trimtab.core.southbound.UnrestoredTargets;
@@ -15,6 +14,8 @@ public final class AllFeatures {
         return new RestFixture(
                 folder,
                 FeatureList.of(
-                        folder, folder, new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}), _ -> Access.ALL));
+                        folder, folder, new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}), _ -> {
+                    throw new IllegalStateException("these tests have no adapters");
+                }));
     }
 }
