@@ -32,7 +32,7 @@ public final class Library {
     }
 
     /**
-     * Adds a workflow, after its functions. Instances outlive an upgrade, so a released definition is never edited: a change is another
+     * Adds a workflow, which may call functions of other features. Instances outlive an upgrade, so a released definition is never edited: a change is another
      * version beside it.
      *
      * @param file has its entry as {@code value}, like the files of {@code workflow/library}
@@ -42,7 +42,7 @@ public final class Library {
             Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
             JsonNode entry = new ObjectMapper().valueToTree(document).path("value");
             String text = entry.path("definition").asText();
-            byText.put(text, Workflow.of(parse(text), entry));
+            byText.put(text, Workflow.of(Definition.load(text), entry));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (FaultyDefinitionException e) {
