@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.git;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -35,6 +36,13 @@ public final class YamlText {
     /** One document, with a line break at its end. */
     public static String of(JsonNode json) {
         return dump(node(json, YamlText::text));
+    }
+
+    /** The same on one line, without a line break, so that it fits into a flow collection too. */
+    static String inline(JsonNode json) {
+        String list = dump(new SequenceNode(Tag.SEQ, List.of(node(json, YamlText::text)), FlowStyle.FLOW))
+                .strip();
+        return list.substring(1, list.length() - 1);
     }
 
     /** The same, with a tag such as Ansible's {@code !unsafe} on the values that need it. */

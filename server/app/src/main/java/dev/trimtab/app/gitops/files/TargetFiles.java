@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.adapter.git.YamlEditor;
 import dev.trimtab.adapter.git.YamlText;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
@@ -19,11 +20,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** The files of one target in a folder or a commit. They are read when they are asked for. */
 public final class TargetFiles {
@@ -218,17 +219,28 @@ public final class TargetFiles {
                 .orElse(member);
     }
 
-    /**
-     * The text for a file's new content. An unchanged secret keeps its ciphertext. Where only scalars change, the old text keeps its
-     * comments and its layout.
-     */
+    /** The text for a file's new content. An unchanged secret keeps its ciphertext, and the old text its comments and its layout. */
     public String text(Path top, ObjectNode content, @Nullable ParsedFile old) {
         SchemaNode schema = root.descendant(top).orElseThrow();
-        JsonNode written = written(schema, top, Values.members(schema, content), old == null ? Map.of() : old.sealed());
-        return Optional.ofNullable(old)
-                .flatMap(
-                        file -> YamlPatch.of(file.text(), written(schema, top, file.content(), file.sealed()), written))
-                .orElseGet(() -> YamlText.of(written));
+        ObjectNode normal = Values.members(schema, content);
+        JsonNode written = written(schema, top, normal, old == null ? Map.of() : old.sealed());
+        if (old == null) {
+            return YamlText.of(written);
+        }
+        if (Values.same(old.content(), normal)) {
+            return old.text();
+        }
+        String anew = YamlText.of(written);
+        try {
+            String edited = YamlEditor.change(old.text(), written, new SchemaShape(schema));
+            return Values.same(content(schema, edited), content(schema, anew)) ? edited : anew;
+        } catch (YamlEngineException | DocumentException _) {
+            return anew; // JSON can have what YAML cannot, such as tabs
+        }
+    }
+
+    private JsonNode content(SchemaNode schema, String text) {
+        return new FileParser(target, keys).parse(schema, text).content();
     }
 
     private JsonNode written(SchemaNode schema, Path path, JsonNode value, Map<Path, ParsedFile.Secret> known) {
