@@ -102,15 +102,20 @@ public final class PlanCommand implements Callable<Integer> {
             lines.add("it may also change values that you may not read, at or below:");
             plan.path("unseen").forEach(place -> lines.add(line(place)));
         }
-        int kept = plan.path("keptCount").asInt();
-        if (kept > 0) {
-            lines.add("not in the files, and removed only with --prune:");
-            plan.path("kept").forEach(place -> lines.add(line(place)));
-        }
-        if (kept > plan.path("kept").size()) {
-            lines.add("  and " + (kept - plan.path("kept").size()) + " more");
-        }
+        addPlaces(plan, "uncompared", "not compared, because you may neither see nor change them:", lines);
+        addPlaces(plan, "kept", "not in the files, and removed only with --prune:", lines);
         return lines;
+    }
+
+    private static void addPlaces(JsonNode plan, String name, String heading, List<String> lines) {
+        int count = plan.path(name + "Count").asInt();
+        if (count > 0) {
+            lines.add(heading);
+            plan.path(name).forEach(place -> lines.add(line(place)));
+        }
+        if (count > plan.path(name).size()) {
+            lines.add("  and " + (count - plan.path(name).size()) + " more");
+        }
     }
 
     private static String line(JsonNode place) {

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.git;
 
+import org.eclipse.jgit.revwalk.RevCommit;
+import java.util.stream.Collectors;
+import java.util.Map;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -42,7 +45,7 @@ import org.eclipse.jgit.transport.RemoteRefUpdate;
 import org.eclipse.jgit.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 
-/** One branch of a remote repository, with a bare clone as its cache. Never forces a push. Thread-safe. */
+/** One branch of a remote repository, with a bare clone as its cache. Never forces a push to it. Thread-safe. */
 final class Branch implements AutoCloseable {
     /** A check reads its files in many calls; they share one fetch. */
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -112,8 +115,39 @@ final class Branch implements AutoCloseable {
         });
     }
 
+    Map<String, String> others(String prefix) throws BackendException {
+        return locked(repository -> {
+            String refs = Constants.R_HEADS + prefix;
+            try (var connection = Connection.open(repository, settings, access);
+                    FetchConnection fetch = connection.transport().openFetch(List.of(new RefSpec(refs + "*:" + refs + "*")))) {
+                return fetch.getRefs().stream()
+                        .filter(one -> one.getName().startsWith(refs))
+                        .collect(Collectors.toMap(
+                                one -> one.getName().substring(Constants.R_HEADS.length()),
+                                one -> one.getObjectId().name()));
+            }
+        });
+    }
+
+    /** The commit that {@link #others} has given for a branch. */
+    RevCommit fetchOther(String name, ObjectId commit) throws BackendException {
+        return locked(repository -> {
+            if (!repository.getObjectDatabase().has(commit)) {
+                try (var connection = Connection.open(repository, settings, access);
+                        FetchConnection fetch = connection.transport().openFetch(List.of(new RefSpec(Constants.R_HEADS + name)))) {
+                    Ref remote = fetch.getRef(Constants.R_HEADS + name);
+                    if (remote == null || !commit.equals(remote.getObjectId())) {
+                        throw new BackendRefusedException("somebody has just changed the branch " + name);
+                    }
+                    fetch.fetch(NullProgressMonitor.INSTANCE, List.of(remote), Set.of());
+                }
+            }
+            return repository.parseCommit(commit);
+        });
+    }
+
     /**
-     * Pushes commits that are in the clone.
+     * Pushes commits that are in the clone. Of another branch they take the place of {@code parent}.
      *
      * @param parent what the branch must have; null if it must not exist
      * @param as has the credentials and the branch to push to
@@ -183,7 +217,7 @@ final class Branch implements AutoCloseable {
             throws IOException, BackendException {
         String to = Constants.R_HEADS + as.branch();
         var update = new RemoteRefUpdate(
-                repository, commit.name(), to, false, null, parent == null ? ObjectId.zeroId() : parent);
+                repository, commit.name(), to, !to.equals(ref), null, parent == null ? ObjectId.zeroId() : parent);
         String said;
         freshUntil = Instant.MIN;
         try (var connection = Connection.open(repository, as, access)) {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commits of one branch of a remote repository, for whoever follows it and adds to it. Commits are named by their ids. Never forces a
- * push. Thread-safe.
+ * push to it. Thread-safe.
  */
 public final class Remote implements AutoCloseable {
     private final GitSettings settings;
@@ -287,6 +287,32 @@ public final class Remote implements AutoCloseable {
     /** Pushes a commit as a new branch; false if there is one of this name. */
     public boolean pushAs(String commit, String newBranch) throws BackendException {
         return branch.push(id(commit), null, pushing(newBranch));
+    }
+
+    /** The newest commits of the branches whose names begin with a prefix. They are not fetched. */
+    public Map<String, String> branches(String prefix) throws BackendException {
+        return branch.others(prefix);
+    }
+
+    /**
+     * Makes a commit the newest of another branch. Only a commit of Trimtab is overwritten, and not by one with the same files.
+     *
+     * @param present what that branch has now; null if there is none
+     */
+    public void replace(String other, @Nullable String present, String commit) throws BackendException {
+        if (present != null) {
+            RevCommit tip = branch.fetchOther(other, id(present));
+            if (!Commits.isOwn(tip)) {
+                throw new BackendRefusedException(
+                        "somebody has added to the branch " + other + ", which has the same places; merge or delete it first");
+            }
+            if (branch.locked(repository -> repository.parseCommit(id(commit)).getTree().equals(tip.getTree()))) {
+                return;
+            }
+        }
+        if (!branch.push(id(commit), present == null ? null : id(present), pushing(other))) {
+            throw new BackendRefusedException("somebody has just changed the branch " + other);
+        }
     }
 
     private GitSettings pushing(String to) {

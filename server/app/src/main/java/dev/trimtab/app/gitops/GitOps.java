@@ -151,7 +151,7 @@ public final class GitOps implements AutoCloseable {
             }
         }
         RepositoryController.forgetAllBut(
-                services.store(),
+                services,
                 wanted.all().stream().map(RepositorySettings::name).collect(Collectors.toSet()));
         for (RepositorySettings settings : wanted.all()) {
             if (!running.containsKey(settings.name())) {

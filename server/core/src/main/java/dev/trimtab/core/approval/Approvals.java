@@ -1,5 +1,6 @@
 package dev.trimtab.core.approval;
 
+import java.util.function.Predicate;
 import com.google.common.base.Suppliers;
 import dev.trimtab.core.approval.ApprovalCheck.Needed;
 import dev.trimtab.core.approval.ApprovalRequest.Decision;
@@ -79,7 +80,7 @@ public final class Approvals {
     public Approvals(Services services) {
         this.services = services;
         this.requests = new Requests(services.store(), services.changeSets(), services.clock());
-        this.check = new ApprovalCheck(ApprovalRule.section(services.targets()), services, requests, this::refusal);
+        this.check = new ApprovalCheck(ApprovalRule.section(services.targets()), services, requests, (command, needed) -> refusal(command, needed, false));
         services.transactions().addCheck(check);
     }
 
@@ -199,7 +200,7 @@ public final class Approvals {
     }
 
     /** Git and workflows cannot ask, so their request is made here. They send the change again until it is decided. */
-    private FailureException refusal(Command command, Needed needed) {
+    private FailureException refusal(Command command, Needed needed, boolean isWhole) {
         Principal author = command.principal();
         Optional<Stored> known = same(author, needed)
                 .filter(one -> one.status().isOpen() || one.status() == Status.REJECTED)
@@ -208,16 +209,13 @@ public final class Approvals {
             return refusal(needed, known.get());
         }
         boolean isGit = author.method().equals(OF_GIT);
-        if (isGit && needed.targets.size() < needed.difference.targets().size()) {
-            return refusal(needed, "it is requested at the next poll", "", Duration.ZERO); // without the other targets
+        if (isGit && !isWhole && needed.targets.size() < needed.difference.targets().size()) {
+            return refusal(needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
         }
         if (!isGit && !author.method().equals(OF_WORKFLOWS)) {
             return refusal(needed, way(author, needed), "", Duration.ZERO);
         }
         try {
-            if (isGit) {
-                withdrawEarlierCommits(needed);
-            }
             return refusal(needed, file(author, command.comment(), needed, null));
         } catch (FailureException e) {
             return e.failure() instanceof Failure.FailedPrecondition(String why, var _)
@@ -242,12 +240,19 @@ public final class Approvals {
         return needed.targets.stream().map(TargetId::value).anyMatch(request.targets()::contains);
     }
 
-    /** A later commit has all that an earlier one wanted of a target. */
-    private void withdrawEarlierCommits(Needed needed) {
+    /** Asks for the approval of all of a command of Git, also of its targets that need none. Gives what its author is told. */
+    public Optional<Failure.ApprovalRequired> requestWhole(Command command) {
+        var dryRun = new Command(command.principal(), command.operations(), "", "", Map.of(), true);
+        return check.examine(dryRun, services.transactions())
+                .map(needed -> refusal(command, needed, true).failure())
+                .filter(Failure.ApprovalRequired.class::isInstance)
+                .map(Failure.ApprovalRequired.class::cast);
+    }
+
+    /** Removes open requests for a program that will not send their changes again. */
+    public void withdrawAll(Predicate<ApprovalRequest> isOver) {
         requests.all().stream()
-                .filter(one -> one.status().isOpen() && isAbout(one.request(), needed))
-                .filter(one ->
-                        one.request().draft() == null && one.request().author().startsWith(OF_GIT + ":"))
+                .filter(one -> one.status().isOpen() && isOver.test(one.request()))
                 .forEach(requests::remove);
     }
 

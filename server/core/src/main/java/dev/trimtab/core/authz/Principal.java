@@ -1,5 +1,7 @@
 package dev.trimtab.core.authz;
 
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.model.TargetId;
 import java.util.Set;
 
 /**
@@ -9,10 +11,16 @@ import java.util.Set;
  * @param groups what the policy goes by
  * @param method how the principal was authenticated: {@code password}, {@code token}, {@code certificate}, ...
  * @param origin from where
+ * @param referable the only targets to which it may add references; null for all that it may read
  */
-public record Principal(String subject, Set<String> groups, String method, Origin origin) {
+public record Principal(
+        String subject, Set<String> groups, String method, Origin origin, @Nullable Set<TargetId> referable) {
     public Principal {
         groups = Set.copyOf(groups);
+    }
+
+    public Principal(String subject, Set<String> groups, String method, Origin origin) {
+        this(subject, groups, method, origin, null);
     }
 
     public Principal(String subject, Set<String> groups, String method) {
@@ -21,6 +29,15 @@ public record Principal(String subject, Set<String> groups, String method, Origi
 
     /** The same, somewhere else. */
     public Principal from(Origin other) {
-        return new Principal(subject, groups, method, other);
+        return new Principal(subject, groups, method, other, referable);
+    }
+
+    /** The same, for whom the ends of references in all other targets do not exist. */
+    public Principal referringOnlyTo(Set<TargetId> targets) {
+        return new Principal(subject, groups, method, origin, Set.copyOf(targets));
+    }
+
+    public boolean mayReferTo(TargetId target) {
+        return referable == null || referable.contains(target);
     }
 }

@@ -77,7 +77,9 @@ public final class CandidateBuilder {
                 parts,
                 target -> pending.command().undoesPendingCommit()
                         ? PolicyDecision.EVERYTHING
-                        : catalogs.authorizer().decide(pending.command().principal(), Action.READ, target));
+                        : pending.command().principal().mayReferTo(target)
+                                ? catalogs.authorizer().decide(pending.command().principal(), Action.READ, target)
+                                : PolicyDecision.NOTHING);
     }
 
     /**

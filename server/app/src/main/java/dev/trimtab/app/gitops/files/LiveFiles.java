@@ -84,6 +84,12 @@ public record LiveFiles(VisibleTarget visible) {
                                 .anyMatch(child -> hides(child, path.child(Values.name(child)))));
     }
 
+    /** Whether the reader would see a node if it were there. A masked secret is shown without its annotations. */
+    public boolean wouldShow(Path path) {
+        Visibility visibility = visible.visibility();
+        return visibility.visible(path) && (!isSecret(path.parent()) || visibility.reveals(path.parent()));
+    }
+
     /** Whether a path names a leaf whose value is secret. */
     public boolean isSecret(Path path) {
         return root().descendant(path)

@@ -118,14 +118,8 @@ public record Exporter(ReadService reads, SealingKeys keys) {
         }
         ParsedFile file = Objects.requireNonNull(old.read(name));
         var merge = new Merge(place ->
-                place.theirs() == null && !isSeen(live, place.path()) ? Merge.Choice.OURS : Merge.Choice.THEIRS);
+                place.theirs() == null && !live.wouldShow(place.path()) ? Merge.Choice.OURS : Merge.Choice.THEIRS);
         JsonNode merged = merge.of(live.root().descendant(top).orElseThrow(), top, file.content(), null, content);
         return old.text(top, (ObjectNode) Objects.requireNonNull(merged), file);
-    }
-
-    /** Whether the reader would see a node if it were there. A masked secret is shown without its annotations. */
-    private static boolean isSeen(LiveFiles live, Path path) {
-        Visibility visibility = live.visible().visibility();
-        return visibility.visible(path) && (!live.isSecret(path.parent()) || visibility.reveals(path.parent()));
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.app.gitops.plan;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import com.google.common.hash.Hashing;
 import dev.trimtab.app.gitops.files.FileException;
 import dev.trimtab.app.gitops.files.TargetFiles;
@@ -29,16 +31,22 @@ public record Plan(
      * @param kept what the files lack, and a plan without pruning leaves
      * @param secrets the secrets that it gives another value, or one that its maker cannot compare
      * @param unseen where it may change values that its maker may not read
+     * @param uncompared what the files have and its maker may neither see nor write
      */
-    public record Notes(List<Place> kept, List<Place> secrets, List<Place> unseen) {}
+    public record Notes(List<Place> kept, List<Place> secrets, List<Place> unseen, List<Place> uncompared) {}
 
     /** A plan to add to. */
     public static Plan empty() {
         return new Plan(
                 new ArrayList<>(),
                 new TreeMap<>(),
-                new Notes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()),
+                new Notes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()),
                 new TreeMap<>());
+    }
+
+    /** The targets that have operations. */
+    public Set<TargetId> writers() {
+        return operations.stream().map(Operation::target).collect(Collectors.toSet());
     }
 
     /** Stands for the places that the plan changes. The values are not in it: some are secret. */

@@ -1,5 +1,6 @@
 package dev.trimtab.app.gitops.plan;
 
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.app.gitops.authority.Authorities;
 import dev.trimtab.app.gitops.authority.Authority;
 import dev.trimtab.app.gitops.files.FileException;
@@ -68,7 +69,7 @@ public record Planner(
         if (system != null
                 && (system.hasFiles()
                         || reads.find(principal, Action.READ, TargetId.SYSTEM).isPresent())) {
-            add(reads.read(principal, Action.READ, TargetId.SYSTEM), system, prunes, plan);
+            add(principal, reads.read(principal, Action.READ, TargetId.SYSTEM), system, prunes, plan);
         }
         Map<TargetId, Optional<TargetSnapshot>> changed = afterSystem(principal, plan);
         List<FileException.Fault> faults = new ArrayList<>();
@@ -78,7 +79,7 @@ public record Planner(
                     : reads.find(principal, Action.READ, target);
             try {
                 if (live.isPresent() && !target.equals(TargetId.SYSTEM)) {
-                    add(live.get(), folder, prunes, plan);
+                    add(principal, live.get(), folder, prunes, plan);
                 } else if (live.isEmpty() && folder.hasFiles()) {
                     throw new FileException(
                             target.value(), 0, "there is no such target, and no file in system adds it");
@@ -104,6 +105,16 @@ public record Planner(
 
     /** The targets that the plan's change of {@code system} adds, migrates or removes. */
     public Map<TargetId, Optional<TargetSnapshot>> afterSystem(Principal principal, Plan plan) {
+        try {
+            return preview(transactions, principal, plan);
+        } catch (MistakesException e) {
+            throw refusal(plan, e);
+        }
+    }
+
+    /** The same, with a {@link MistakesException} for what is wrong in {@code system}. */
+    public static Map<TargetId, Optional<TargetSnapshot>> preview(
+            TransactionService transactions, Principal principal, Plan plan) {
         if (plan.operations().isEmpty()) {
             return Map.of();
         }
@@ -112,12 +123,12 @@ public record Planner(
                 .filter(mistake -> mistake.target().equals(TargetId.SYSTEM))
                 .toList();
         if (!mistakes.isEmpty()) {
-            throw refusal(plan, new MistakesException(mistakes));
+            throw new MistakesException(mistakes);
         }
         return preview.targets();
     }
 
-    private void add(VisibleTarget target, TargetFolder folder, boolean prunes, Plan plan) {
+    private void add(Principal principal, VisibleTarget target, TargetFolder folder, boolean prunes, Plan plan) {
         var live = new LiveFiles(target);
         var files = new TargetFiles(live.target(), live.root(), folder, keys);
         if (!folder.hasFiles()) {
@@ -125,7 +136,12 @@ public record Planner(
             return;
         }
         Authority authority = authorities.of(live.target());
+        PolicyDecision writer = visible.authorizer().decide(principal, Action.WRITE, live.target());
         var merge = new Merge(place -> {
+            if (place.theirs() != null && isUnknown(live, place) && !writer.allows(place.path())) {
+                plan.notes().uncompared().add(new Place(live.target(), place.path()));
+                return Merge.Choice.OURS;
+            }
             if (place.theirs() == null && !prunes) {
                 plan.notes().kept().add(new Place(live.target(), place.path()));
                 return Merge.Choice.OURS;
@@ -147,6 +163,14 @@ public record Planner(
         if (!operations.isEmpty()) {
             plan.revisions().put(live.target(), target.revision());
         }
+    }
+
+    /** Whether the reader cannot tell if the configuration has the value of the files. */
+    private static boolean isUnknown(LiveFiles live, Merge.Place place) {
+        boolean isMasked = place.ours() != null
+                && live.isSecret(place.path())
+                && !live.visible().visibility().reveals(place.path());
+        return isMasked || !live.wouldShow(place.path());
     }
 
     private boolean isInsideItsStep(Authority authority, TargetId target, Merge.Place place) {

@@ -27,8 +27,7 @@ final class CatchUp {
     private final RepositorySettings repository;
     private final Remote remote;
     private final Checkout head;
-    private final boolean isWhole;
-    private final Map<TargetId, List<FileException.Fault>> leftOut = new HashMap<>();
+    private final LeftOut leftOut = new LeftOut();
     private final Set<String> notApplied = new TreeSet<>();
     private Position position;
 
@@ -44,14 +43,12 @@ final class CatchUp {
             RepositorySettings repository,
             Remote remote,
             Position before,
-            Checkout head,
-            boolean isWhole) {
+            Checkout head) {
         this.services = services;
         this.repository = repository;
         this.remote = remote;
         this.position = before;
         this.head = head;
-        this.isWhole = isWhole;
     }
 
     /** The places that the replayed commits change although Trimtab owns them. */
@@ -69,19 +66,19 @@ final class CatchUp {
         Set<TargetId> targets = new LinkedHashSet<>(List.of(TargetId.SYSTEM));
         position.behind.keySet().forEach(target -> targets.add(new TargetId(target)));
         for (TargetId target : targets) {
-            if (!merged.effectsOf(target).isEmpty() || merged.guarded().contains(target)) {
+            if (!merged.effectsOf(target).isEmpty() || merged.isGuarded(target)) {
                 bringUp(target);
                 merged = rest(false).tryOut();
             }
         }
         // What could not be tried must not get through because its fault has gone since.
-        leftOut.putAll(merged.faults());
+        leftOut.addAll(merged.leftOut());
         return rest(true);
     }
 
     /** @param marksReverts false to see all that may be destroyed, since a revert does not speak for the commits beside it */
     private CommitImport rest(boolean marksReverts) {
-        return new CommitImport(services, repository, remote, position, head, isWhole)
+        return new CommitImport(services, repository, remote, position, head, false)
                 .without(leftOut)
                 .markingReverts(marksReverts);
     }
@@ -102,7 +99,7 @@ final class CatchUp {
         List<DestructiveEffect> effects = trial.effectsOf(target);
         List<TargetId> overtaken = overtaken(target, effects);
         if (!trial.faultsOf(target).isEmpty()) {
-            leftOut.put(target, trial.faultsOf(target));
+            leftOut.add(target, trial.faultsOf(target));
         } else if (!overtaken.isEmpty()) {
             refuse(
                     target,
@@ -130,22 +127,23 @@ final class CatchUp {
         Trial trial;
         do {
             trial = importOf(target, files).tryOut();
-        } while (!trial.guarded().contains(target) && files.mend(trial.faultsOf(target)));
+        } while (!trial.isGuarded(target) && files.mend(trial.faultsOf(target)));
         List<DestructiveEffect> effects = trial.effectsOf(target);
         if (!trial.faultsOf(target).isEmpty()
                 || !(effects.isEmpty() || (isNext && mayHappen(target, files, effects)))) {
             return Outcome.SKIPPED;
         }
         CommitImport work = importOf(target, files);
-        position = work.run(true);
-        if (work.waits()) {
-            leftOut.put(target, work.faults());
+        position = work.run();
+        LeftOut refused = work.planner().leftOut();
+        if (refused.has(target, LeftOut.Cause.LOCK) || refused.has(target, LeftOut.Cause.REQUEST)) {
+            leftOut.addAll(refused);
             return Outcome.WAITS;
         }
-        if (!work.faults().isEmpty()) {
+        if (refused.has(target)) {
             return Outcome.SKIPPED;
         }
-        notApplied.addAll(work.notApplied());
+        notApplied.addAll(work.planner().notApplied());
         return Outcome.APPLIED;
     }
 
@@ -200,7 +198,7 @@ final class CatchUp {
                 .map(one -> one.target() + (one.system().isEmpty() ? "" : ", " + one.system()) + ": " + one.text())
                 .collect(Collectors.joining("; "));
         String more = effects.size() > NAMED_MAX ? "; and " + (effects.size() - NAMED_MAX) + " more" : "";
-        leftOut.put(
-                target, List.of(new FileException.Fault(target.value(), 0, reason + ". The effects: " + named + more)));
+        leftOut.add(
+                target, reason + ". The effects: " + named + more);
     }
 }

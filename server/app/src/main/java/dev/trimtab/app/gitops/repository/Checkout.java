@@ -160,11 +160,6 @@ final class Checkout {
         }
     }
 
-    /** The same for the same edits of the same commit. */
-    String editsId() {
-        return Remote.idOf(commit + edits);
-    }
-
     /** Makes the edits a commit in the clone; false if there are none. */
     boolean commit(Remote.Note note) throws BackendException {
         if (edits.isEmpty()) {

@@ -21,17 +21,20 @@ final class Follower {
     private final RepositorySettings repository;
     private final Remote remote;
     private final Writer writer;
+    private final ChangeRequests requests;
     private final List<String> signingKeys;
+    private LeftOut leftOut = new LeftOut();
     private List<FileException.Fault> faults = List.of();
     private List<String> notApplied = List.of();
     /** Whether the configuration may differ from files that have not changed. */
     private boolean comparesAll = true;
 
-    Follower(Services services, RepositorySettings repository, Remote remote, Writer writer) {
+    Follower(Services services, RepositorySettings repository, Remote remote, Writer writer, ChangeRequests requests) {
         this.services = services;
         this.repository = repository;
         this.remote = remote;
         this.writer = writer;
+        this.requests = requests;
         this.signingKeys =
                 repository.follow() == null ? List.of() : repository.follow().signingKeys();
     }
@@ -70,16 +73,22 @@ final class Follower {
         Position position = from;
         List<String> commits = from.commit.isEmpty() ? List.of(head) : remote.between(from.commit, head);
         for (String commit : commits) {
-            position = apply(position, commit, true);
+            position = apply(position, commit);
         }
         boolean isWaitedFor = !position.behind.isEmpty()
                 || !new UnreadTargets(services, repository).all().isEmpty();
-        return commits.isEmpty() && (comparesAll || (retries && isWaitedFor))
-                ? apply(position, head, !position.behind.isEmpty())
-                : position;
+        if (commits.isEmpty() && isWaitedFor && (comparesAll || retries)) {
+            position = apply(position, head);
+        }
+        if (comparesAll && !position.isUnsigned) {
+            // After the commits, which may have the values of an override, and in a transaction that is none of theirs.
+            position = from.commit.isEmpty() ? position : align(position);
+            comparesAll = false;
+        }
+        return position;
     }
 
-    private Position apply(Position before, String commit, boolean isNew) throws BackendException {
+    private Position apply(Position before, String commit) throws BackendException {
         boolean isTrusted = signingKeys.isEmpty() || (commit.equals(before.commit) && !before.isUnsigned);
         Optional<String> problem = isTrusted ? Optional.empty() : remote.signatureProblem(commit, signingKeys);
         if (problem.isPresent()) {
@@ -91,22 +100,32 @@ final class Follower {
             after.save(services.store(), repository.name());
             return after;
         }
-        var catchUp = new CatchUp(
-                services, repository, remote, before, new Checkout(remote, services.keys(), commit), comparesAll);
+        var catchUp = new CatchUp(services, repository, remote, before, new Checkout(remote, services.keys(), commit));
         CommitImport work = catchUp.run();
-        Position after = work.run(isNew);
-        comparesAll = false;
-        faults = work.faults().stream().limit(SHOWN_MAX).toList();
+        Position after = run(work);
         if (!commit.equals(before.commit)) {
-            notApplied = Stream.concat(catchUp.notApplied().stream(), work.notApplied().stream())
+            notApplied = Stream.concat(catchUp.notApplied().stream(), work.planner().notApplied().stream())
                     .distinct()
                     .limit(SHOWN_MAX)
                     .toList();
         }
-        work.contested().forEach(writer::repair);
+        work.planner().contested().forEach(writer::repair);
         before.behind.keySet().stream()
                 .filter(target -> !after.behind.containsKey(target))
                 .forEach(target -> writer.repair(new TargetId(target)));
+        return after;
+    }
+
+    private Position align(Position position) throws BackendException {
+        var files = new Checkout(remote, services.keys(), position.commit);
+        return run(new CommitImport(services, repository, remote, position, files, true).without(leftOut));
+    }
+
+    private Position run(CommitImport work) throws BackendException {
+        Position after = work.run();
+        leftOut = work.planner().leftOut();
+        faults = leftOut.faults().stream().limit(SHOWN_MAX).toList();
+        requests.keepForCommits(leftOut);
         return after;
     }
 }

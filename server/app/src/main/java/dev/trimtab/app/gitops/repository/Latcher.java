@@ -1,5 +1,7 @@
 package dev.trimtab.app.gitops.repository;
 
+import dev.trimtab.engine.failure.Failure;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
@@ -55,6 +57,7 @@ final class Latcher {
     private final RepositorySettings repository;
     private final Remote remote;
     private final Observer observer;
+    private final ChangeRequests requests;
     private Map<String, Leaf> leaves = new LinkedHashMap<>();
     private String problem = "";
 
@@ -76,6 +79,10 @@ final class Latcher {
         private Latch.@Nullable Due due;
         private String proposal = "";
         private String alert = "";
+        /** The request for approval that its restoring waits for. */
+        private String request = "";
+
+        private Instant nextRestore = Instant.MIN;
 
         Leaf(TargetId target, Instance at, LatchPolicy policy, Instant last) {
             this.target = target;
@@ -98,8 +105,9 @@ final class Latcher {
         }
     }
 
-    Latcher(Services services, RepositorySettings repository, Remote remote) {
+    Latcher(Services services, RepositorySettings repository, Remote remote, ChangeRequests requests) {
         this.services = services;
+        this.requests = requests;
         this.repository = repository;
         this.remote = remote;
         this.observer = services.observer();
@@ -134,6 +142,7 @@ final class Latcher {
             }
         }
         leaves = found;
+        requests.keepForLatches(found.values().stream().map(leaf -> leaf.request).filter(id -> !id.isEmpty()).collect(Collectors.toSet()));
         return found.values().stream().anyMatch(leaf -> leaf.due != null);
     }
 
@@ -181,12 +190,14 @@ final class Latcher {
                 leaf.latch.lost();
                 return; // whether the value is gone shows when the backend is back
             }
-            try {
-                restore(leaf);
-            } catch (TargetLockedException _) {
+            if (!restore(leaf)) {
                 leaf.due = null;
-                return; // the next round tries again
+                return;
             }
+        }
+        if (!leaf.request.isEmpty()) {
+            leaf.request = "";
+            leaf.alert = "";
         }
         leaf.wasObserved = value != null;
         leaf.due = null;
@@ -239,9 +250,27 @@ final class Latcher {
         return observed != null && observed.restoresWhenLost();
     }
 
-    private void restore(Leaf leaf) {
-        if (restoresWhenLost(leaf) && leaf.latched != null) {
+    /** False if it waits for a lock or an approval, and a later round has to try again. */
+    private boolean restore(Leaf leaf) {
+        if (!restoresWhenLost(leaf) || leaf.latched == null) {
+            return true;
+        }
+        if (services.clock().instant().isBefore(leaf.nextRestore)) {
+            return false;
+        }
+        try {
             write(leaf, leaf.latched, false);
+            return true;
+        } catch (TargetLockedException _) {
+            return false;
+        } catch (FailureException e) {
+            if (!(e.failure() instanceof Failure.ApprovalRequired required)) {
+                throw e;
+            }
+            alert(leaf, "the latched value is not restored: " + required.message());
+            leaf.request = required.request();
+            leaf.nextRestore = services.clock().instant().plus(required.retryAfter());
+            return leaf.request.isEmpty();
         }
     }
 
@@ -277,7 +306,7 @@ final class Latcher {
                 if (position.proposed.size() >= PROPOSED_MAX && !position.proposed.containsKey(leaf.name())) {
                     alert(leaf, PROPOSED_MAX + " proposals are open already");
                 } else if (edit(leaf, due, own) && own.commit(note(List.of(leaf)))) {
-                    leaf.proposal = Proposals.push(remote, own.commit(), branch(leaf, due, position));
+                    leaf.proposal = ChangeBranches.push(remote, own.commit(), branch(leaf, due, position));
                     position.proposed.put(leaf.name(), due.step().toPlainString());
                     position.save(services.store(), repository.name());
                 }

@@ -45,6 +45,8 @@ final class Position {
     Map<String, String> behind = new TreeMap<>();
     /** For the targets that are behind and have got no commit, the first one that they missed. */
     Map<String, String> firstMissed = new TreeMap<>();
+    /** For the targets that are behind, the newest commit that has changed their files since; empty if none has. */
+    Map<String, String> lastChange = new TreeMap<>();
     /** The transactions up to this one are in the branch; -1 before the first write. */
     long written = -1;
     /** Own commits on top of {@link #commit} whose push may have arrived, with their {@link #written}. Saved before the push. */

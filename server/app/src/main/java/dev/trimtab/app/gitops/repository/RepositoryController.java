@@ -1,5 +1,8 @@
 package dev.trimtab.app.gitops.repository;
 
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.model.ModelId;
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
@@ -57,7 +60,10 @@ public final class RepositoryController implements Controller {
     private final Writer writer;
     private final Follower follower;
     private final Latcher latcher;
+    private final ChangeRequests requests;
+    private final ChangeBranches branches;
     private final UnreadTargets unread;
+    private final Map<TargetId, ModelId> models = new HashMap<>();
     private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicReference<@Nullable CompletableFuture<Void>> requested = new AtomicReference<>();
     private final AtomicBoolean acceptsRewrite = new AtomicBoolean();
@@ -67,6 +73,7 @@ public final class RepositoryController implements Controller {
     private @Nullable Checkout checkout;
 
     private List<Overrides.Entry> overrides = List.of();
+    private long modelsAsOf = -1;
     private String rollouts = "";
     private String seen = "";
     private String fetched = "";
@@ -84,14 +91,18 @@ public final class RepositoryController implements Controller {
                 repository.pushCredentials(),
                 services.clones().resolve(repository.name() + ".git"));
         writer = new Writer(services, repository);
-        follower = new Follower(services, repository, remote, writer);
-        latcher = new Latcher(services, repository, remote);
+        requests = new ChangeRequests(services, repository);
+        follower = new Follower(services, repository, remote, writer, requests);
+        latcher = new Latcher(services, repository, remote, requests);
+        branches = new ChangeBranches(services, repository, remote);
         unread = new UnreadTargets(services, repository);
         position = Position.load(services.store(), repository);
     }
 
-    /** Forgets the positions of repositories that are gone. */
-    public static void forgetAllBut(RecordStore store, Set<String> names) {
+    /** Forgets the positions and the requests for approval of repositories that are gone. */
+    public static void forgetAllBut(Services services, Set<String> names) {
+        ChangeRequests.endOrphans(services);
+        RecordStore store = services.store();
         store.records(Position.PREFIX).stream()
                 .filter(record -> !names.contains(record.key().substring(Position.PREFIX.length())))
                 .forEach(record -> store.change(List.of(RecordChange.remove(record))));
@@ -125,7 +136,7 @@ public final class RepositoryController implements Controller {
     /** Pushes what a command would change as a branch, on the caller's thread, and gives its name. */
     public String propose(Command command) {
         try {
-            return Proposals.propose(services, remote, command);
+            return branches.offer(command);
         } catch (BackendException | FileException e) {
             throw new Failure.FailedPrecondition(String.valueOf(e.getMessage())).asException();
         }
@@ -156,7 +167,7 @@ public final class RepositoryController implements Controller {
 
     private boolean hasWork() {
         List<Overrides.Entry> active = services.authorities().overrides().active();
-        if (!active.containsAll(overrides)) {
+        if (hasMigrated() || !active.containsAll(overrides)) {
             follower.compareAll();
             nextPoll = Instant.MIN;
         }
@@ -167,6 +178,24 @@ public final class RepositoryController implements Controller {
                         && (isLatchDue
                                 || (repository.writesBack()
                                         && (writer.hasWork() || !rollouts.equals(rolloutProgress())))));
+    }
+
+    /** Whether a target has got another model since the last call, which its files may not fit. */
+    private boolean hasMigrated() {
+        long system = services.targets()
+                .find(TargetId.SYSTEM)
+                .map(view -> view.snapshot().transaction())
+                .orElse(0L);
+        boolean hasMigrated = false;
+        if (system != modelsAsOf) {
+            modelsAsOf = system;
+            for (TargetView view : services.targets().all()) {
+                TargetId target = view.snapshot().target();
+                ModelId before = services.isIn(repository, target) ? models.put(target, view.model().id()) : null;
+                hasMigrated |= before != null && !before.equals(view.model().id());
+            }
+        }
+        return hasMigrated;
     }
 
     private String rolloutProgress() {
@@ -227,6 +256,7 @@ public final class RepositoryController implements Controller {
             if (!head.equals(position.commit)) {
                 writer.repairAll();
             }
+            requests.keepForCommits(new LeftOut());
             position.behind.clear();
             position.isUnsigned = false;
             position.moveTo(head);

@@ -1,5 +1,6 @@
 package dev.trimtab.app.gitops.repository;
 
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.app.adapter.AdapterHost;
@@ -28,6 +29,7 @@ public record Services(
         ConfigStore store,
         Targets targets,
         TransactionService transactions,
+        Approvals approvals,
         PastService past,
         Authorities authorities,
         SealingKeys keys,

@@ -11,18 +11,18 @@ import java.util.Set;
  * What the import of a commit would lead to. Locks and approvals do not stop a dry run.
  *
  * @param effects by the target whose files cause them; that is {@code system} where a target is removed
- * @param faults of the targets that would be left out
- * @param guarded those of them that would lose something protected
  */
-record Trial(
-        Map<TargetId, List<DestructiveEffect>> effects,
-        Map<TargetId, List<FileException.Fault>> faults,
-        Set<TargetId> guarded) {
+record Trial(Map<TargetId, List<DestructiveEffect>> effects, LeftOut leftOut) {
     List<DestructiveEffect> effectsOf(TargetId target) {
         return effects.getOrDefault(target, List.of());
     }
 
     List<FileException.Fault> faultsOf(TargetId target) {
-        return faults.getOrDefault(target, List.of());
+        return leftOut.faultsOf(target);
+    }
+
+    /** Whether the target would lose something protected. */
+    boolean isGuarded(TargetId target) {
+        return leftOut.has(target, LeftOut.Cause.PROTECTION);
     }
 }

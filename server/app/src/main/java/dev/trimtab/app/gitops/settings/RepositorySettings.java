@@ -33,7 +33,7 @@ public record RepositorySettings(
         List<Rule> rules,
         List<LatchPolicy> latches) {
     /** How commits become transactions. */
-    public record Follow(String role, List<String> signingKeys, boolean proposes) {}
+    public record Follow(String role, List<String> signingKeys, boolean proposes, Set<String> referredTargets) {}
 
     /** An entry of {@code authority}; it is for all targets of the repository if it names none. */
     public record Rule(String name, Set<String> targets, Place place, Owner owner, boolean acceptsCommits) {}
@@ -56,7 +56,8 @@ public record RepositorySettings(
                         : new Follow(
                                 follow.path("role").asText(),
                                 List.copyOf(texts(follow.path("signing-key"))),
-                                follow.path("on-write").asText().equals("propose")),
+                                follow.path("on-write").asText().equals("propose"),
+texts(follow.path("referred-target"))),
                 json.has("write-back"),
                 json.path("authority")
                         .valueStream()
