@@ -1,25 +1,25 @@
 package dev.trimtab.app;
 
-import dev.trimtab.app.cluster.ClusterView;
-import dev.trimtab.app.cluster.LocalNode;
-import dev.trimtab.app.cluster.NodeClient;
-import dev.trimtab.app.cluster.NodeCommands;
-import dev.trimtab.app.cluster.Routing;
-import dev.trimtab.app.cluster.status.Role;
-import dev.trimtab.app.gnmi.GnmiFront;
-import dev.trimtab.app.metrics.ClusterMetrics;
-import dev.trimtab.app.raft.RaftMember;
-import dev.trimtab.app.raft.RaftSettings;
-import dev.trimtab.app.rest.RestFront;
-import dev.trimtab.app.start.ClusterSettings;
-import dev.trimtab.app.start.ClusterTls;
-import dev.trimtab.app.start.Edges;
-import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.api.cluster.ClusterView;
+import dev.trimtab.api.cluster.LocalNode;
+import dev.trimtab.api.cluster.NodeClient;
+import dev.trimtab.api.cluster.NodeCommands;
+import dev.trimtab.api.cluster.Routing;
+import dev.trimtab.api.cluster.status.Role;
+import dev.trimtab.api.gnmi.GnmiFront;
+import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.metrics.ClusterMetrics;
+import dev.trimtab.api.rest.RestFront;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.app.telemetry.Instruments;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.start.CloseStack;
+import dev.trimtab.store.node.ClusterSettings;
+import dev.trimtab.store.node.ClusterTls;
+import dev.trimtab.store.raft.RaftMember;
+import dev.trimtab.store.raft.RaftSettings;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +43,11 @@ final class ClusterNode {
 
     /** Returns when its ports are open. It may be waiting for a cluster then, or catching up. What it starts goes into {@code parts}. */
     ClusterNode(
-            ServerConfig config, ClusterSettings cluster, Parts parts, Instruments instruments, Consumer<String> say)
+            ServerConfig config,
+            ClusterSettings cluster,
+            CloseStack parts,
+            Instruments instruments,
+            Consumer<String> say)
             throws IOException {
         this.config = config;
         this.say = say;
@@ -63,8 +67,8 @@ final class ClusterNode {
         var commands = new NodeCommands(
                 node, roles, routing, view, client, config.data().resolve("audit"));
         try {
-            this.gnmi = parts.keep(GnmiFront.start(config, cluster, tls, routing, memory));
-            this.rest = parts.keep(RestFront.start(config, cluster, tls, routing, commands));
+            this.gnmi = parts.keep(GnmiFront.start(config.ofGnmi(), cluster, tls, routing, memory));
+            this.rest = parts.keep(RestFront.start(config.ofRest(), cluster, tls, routing, commands));
         } finally {
             parts.keep(roles);
         }
@@ -82,13 +86,12 @@ final class ClusterNode {
         }
     }
 
-    private void lead(Standby standby, String member, Parts parts) throws IOException {
+    private void lead(Standby standby, String member, CloseStack parts) throws IOException {
         standby.audit().searchAllNodesWith(view::searchAudit);
-        Edges edges = parts.keep(new Services(
-                        config, standby, new Services.Host(member, memory, view::status, instruments, say)))
-                .edges();
-        parts.keep(gnmi.serve(edges));
-        parts.keep(rest.serve(edges));
+        Services services = parts.keep(
+                new Services(config, standby, new Services.Host(member, memory, view::status, instruments, say)));
+        parts.keep(gnmi.serve(services.platform()));
+        parts.keep(rest.serve(services.platform(), services.features()));
         parts.keep(standby.loading().targets().feed()::close); // before the edges: whoever waits for changes returns
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.app.rest.model.CommonApi;
+import dev.trimtab.api.rest.model.CommonApi;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class CommonApiTest {
                 .flatMap(path -> path.getValue().propertyStream().map(verb -> verb.getKey() + " " + path.getKey()))
                 .filter(operation -> !operation.startsWith("parameters "));
         Map<String, Set<HandlerType>> resources;
-        try (var rest = new RestFixture(folder)) {
+        try (var rest = AllFeatures.rest(folder)) {
             resources = rest.server().resources();
         }
         Stream<String> served = resources.entrySet().stream()

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.app.identity.Account;
-import dev.trimtab.app.rest.RestFixture.Answer;
+import dev.trimtab.api.identity.Account;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.api.rest.RestFixture.Answer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ final class DeliveredWorkflowsTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        rest = new RestFixture(folder);
+        rest = AllFeatures.rest(folder);
         install("slice-from-template", Map.of("capacity", "300000000", "within", "PT5S"));
         install("rolling-change", Map.of("soak", "PT0.01S", "within", "PT1S"));
         rest.put("/aether/v2.1.x/acme/template/video", """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.RestFixture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ final class DocumentedExamplesTest {
         assumeTrue("true".equals(System.getenv("CI")) || hasCurl(), "curl is not installed");
         Matcher example = EXAMPLE.matcher(Files.readString(DOCUMENT));
         int count = 0;
-        try (var rest = new RestFixture(folder)) {
+        try (var rest = AllFeatures.rest(folder)) {
             for (; example.find(); count++) {
                 String commands = example.group(1)
                         .replace("http://127.0.0.1:8080", rest.uri("").toString())

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.app.rest.RestFixture.Answer;
-import dev.trimtab.app.rest.http.Json;
-import dev.trimtab.app.start.RequestMemory;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.rest.BadTokens;
+import dev.trimtab.api.rest.RawHttp;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.engine.failure.FailureException;
@@ -71,7 +74,7 @@ final class RefusalsTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        rest = new RestFixture(folder);
+        rest = AllFeatures.rest(folder);
         badTokens = BadTokens.of(rest.token("admin"), rest.store);
         rest.put(ACME + "/traffic-class/video", "{'qci': 2}");
         rest.put(ACME + "/template/gold", "{'default-behavior': 'ALLOW-ALL'}");
