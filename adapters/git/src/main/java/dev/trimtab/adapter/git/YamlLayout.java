@@ -34,7 +34,8 @@ final class YamlLayout {
     YamlLayout(String given) {
         mark = given.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "";
         lineBreak = given.contains("\r\n") ? "\r\n" : "\n";
-        text = given.substring(mark.length()) + (given.isEmpty() || given.endsWith("\n") ? "" : lineBreak);
+        String lines = given.substring(mark.length()).replaceAll("\r(?!\n)", lineBreak);
+        text = lines.isEmpty() || lines.endsWith("\n") ? lines : lines + lineBreak;
         root = YamlNode.of(text);
     }
 

@@ -152,7 +152,14 @@ record YamlNode(NodeEvent event, int start, int end, List<YamlNode> children, in
             long size = 1;
             Event next = events.next();
             for (; next instanceof NodeEvent child; next = events.next()) {
-                children.add(node(child, depth + 1));
+                YamlNode node = node(child, depth + 1);
+                boolean lacksColon = event instanceof MappingStartEvent
+                        && children.size() % 2 == 1
+                        && node.isEmpty()
+                        && text.charAt(node.start - 1) != ':';
+                // The library puts the value of a key without a colon at whatever comes next.
+                int keyEnd = lacksColon ? children.getLast().end : 0;
+                children.add(lacksColon ? new YamlNode(child, keyEnd, keyEnd, List.of(), 1) : node);
                 size += children.getLast().size;
             }
             int bounded = Math.clamp(size, 1, Integer.MAX_VALUE);

@@ -44,6 +44,7 @@ final class YamlEditorTest {
             a: {x: 1, w: 2} # flow~                         ¦ {'a':{'w':3,'z':[1]}}            ¦ a: {w: 3, z: [1]} # flow~
             a: | # text~  one~~b: 😀~c: 1~                   ¦ {'a':'two\\n','b':'😀','c':2}     ¦ a: | # text~  two~~b: 😀~c: 2~
             a: 007~b: True~c: 1.50~d: 1                     ¦ {'a':'007','b':true,'c':1.5,'d':2} ¦ a: 007~b: True~c: 1.50~d: 2~
+            s:~  ? a # A~  ? b~z: 1~                        ¦ {'s':{'a':null,'b':2},'z':2}     ¦ s:~  ? a # A~  b: 2~z: 2~
             `---~# empty~{}~...~`                           ¦ {'a':1}                          ¦ `---~# empty~a: 1~...~`
             `# top~a: 1~`                                   ¦ {}                               ¦ `# top~{}~`
             """)

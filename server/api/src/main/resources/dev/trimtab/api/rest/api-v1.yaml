@@ -3117,6 +3117,8 @@ components:
         keptCount: {type: integer, format: int64}
         kept: {type: array, items: {type: object}, description: The first 100 places that only `prune` would remove.}
         unseen: {type: array, items: {type: object}, description: The places at or below which it may change values that you may not read.}
+        uncomparedCount: {type: integer, format: int64}
+        uncompared: {type: array, items: {type: object}, description: The first 100 places of the files that you may neither see nor write; the plan leaves them out.}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: As in the answer to a dry run.}
         previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: As in the answer to a dry run.}
         digest: {type: string}
