@@ -29,6 +29,7 @@ public final class ChangePrinter {
         return Stream.of(
                         ChangeText.difference(change.path("targets")),
                         ChangeText.previews(change.path("previews")),
+                        ChangeText.objections(change),
                         ChangeText.effects(change))
                 .flatMap(List::stream)
                 .map(this::coloured)

@@ -55,6 +55,19 @@ public final class ChangeText {
         return lines;
     }
 
+    /** Why a change would not be committed as it is. */
+    public static List<Line> objections(JsonNode change) {
+        return change.path("objections")
+                .valueStream()
+                .map(one -> new Line(
+                        Kind.OTHER,
+                        (one.path("outcome").asText().equals("deny")
+                                        ? "as a direct write it would be refused: "
+                                        : "it would not be made at once: ")
+                                + Plain.of(one.path("detail"))))
+                .toList();
+    }
+
     /** When a pending commit is undone, to the second. */
     public static String deadline(JsonNode commit) {
         return Plain.of(commit.path("deadline")).replaceFirst("\\.\\d+", "");

@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.southbound.UnrestoredTargets;
+import dev.trimtab.feature.approvals.ApprovalsFeature;
 import dev.trimtab.feature.ci.CiFeature;
 import dev.trimtab.feature.gitops.GitOpsFeature;
 import dev.trimtab.feature.loops.LoopsFeature;
@@ -24,6 +25,7 @@ public final class FeatureList {
             Path data, Path credentials, UnrestoredTargets unrestored, Function<TargetId, Access> access) {
         return List.of(
                 platform -> new GitOpsFeature(platform, unrestored, credentials, data.resolve("git")),
+                ApprovalsFeature::new,
                 LoopsFeature::new,
                 TelemetryFeature::new,
                 RolloutsFeature::new,

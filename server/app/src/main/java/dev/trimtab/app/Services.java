@@ -15,6 +15,7 @@ import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.backup.ScheduledBackups;
 import dev.trimtab.core.command.Command;
@@ -44,7 +45,8 @@ import java.util.function.Supplier;
 /** What only the leader runs, on top of its {@link Standby}: the services that answer requests, and the controllers that act. */
 final class Services implements AutoCloseable {
     /** Who makes what devices have the configuration, where a target's settings say so. */
-    private static final Principal BACKENDS = new Principal("backends", Set.of(Account.ADMINISTRATOR), "configuration");
+    private static final Principal BACKENDS =
+            new Principal("backends", Set.of(Account.ADMINISTRATOR), "configuration").as(Source.SERVER);
 
     private final CloseStack parts = new CloseStack();
     private final Clock clock = Clock.systemUTC();

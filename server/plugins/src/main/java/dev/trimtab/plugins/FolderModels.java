@@ -2,6 +2,7 @@ package dev.trimtab.plugins;
 
 import dev.trimtab.api.identity.Account;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.catalog.ModelOperations;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
@@ -44,7 +45,8 @@ final class FolderModels implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FolderModels.class);
 
     /** Whoever may write into the folder may run code in the server: there is nothing to keep from them. */
-    private static final Principal FOLDER = new Principal("plugin-folder", Set.of(Account.ADMINISTRATOR), "file");
+    private static final Principal FOLDER =
+            new Principal("plugin-folder", Set.of(Account.ADMINISTRATOR), "file").as(Source.SERVER);
 
     private final PluginFolder.Services services;
     private final PluginClient client;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.workflow.Definition;
@@ -51,7 +52,7 @@ public record Workflow(Definition definition, boolean enabled, Set<String> group
 
     /** Who makes its changes. */
     Principal principal() {
-        return new Principal(subject(name()), groups, "workflow");
+        return new Principal(subject(name()), groups, "workflow").as(Source.WORKFLOW);
     }
 
     /** What the history calls a workflow. */

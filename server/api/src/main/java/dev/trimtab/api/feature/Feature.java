@@ -3,7 +3,7 @@ package dev.trimtab.api.feature;
 import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
-import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.workflow.runtime.Library;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
  */
 public interface Feature extends RestExtension, AutoCloseable {
     /** Its rules on who may change what. They are in force before the first request. */
-    default List<WriteCheck> checks() {
+    default List<AdmissionCheck> checks() {
         return List.of();
     }
 

@@ -25,7 +25,7 @@ public final class Features implements AutoCloseable {
 
     private void add(Feature feature) {
         all.add(feature);
-        feature.checks().forEach(platform.transactions()::addCheck);
+        feature.checks().forEach(platform.transactions().admission()::add);
         feature.workflows(platform.library());
         parts.keep(platform.instruments().metrics().add(feature::metrics)::run);
     }

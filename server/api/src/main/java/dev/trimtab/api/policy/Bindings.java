@@ -2,6 +2,7 @@ package dev.trimtab.api.policy;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RecordChangedException;
@@ -39,7 +40,7 @@ public record Bindings(TransactionService transactions, ReadService reads) {
     public boolean commitWithout(String account, Principal by, List<RecordChange> removal) {
         Set<String> groups = new HashSet<>(by.groups());
         groups.add("administrator");
-        var administrator = new Principal(by.subject(), groups, by.method(), by.origin());
+        var administrator = new Principal(by.subject(), groups, by.method(), by.origin()).as(Source.STOP);
         VisibleTarget system = reads.read(administrator, Action.READ, TargetId.SYSTEM);
         List<Operation> operations = system.find(USERS, Content.CONFIG, false).stream()
                 .flatMap(users -> without(account, users).stream())

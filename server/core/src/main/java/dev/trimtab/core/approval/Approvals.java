@@ -1,8 +1,8 @@
 package dev.trimtab.core.approval;
 
-import java.util.function.Predicate;
 import com.google.common.base.Suppliers;
-import dev.trimtab.core.approval.ApprovalCheck.Needed;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.approval.ApprovalRequest.Decision;
 import dev.trimtab.core.approval.ApprovalRequest.Draft;
 import dev.trimtab.core.approval.ApprovalRequest.Status;
@@ -11,7 +11,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.changeset.ChangeSet;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.changeset.ConflictsException;
 import dev.trimtab.core.changeset.Review;
@@ -20,6 +20,7 @@ import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.VisibleChanges;
+import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.Models;
@@ -33,15 +34,16 @@ import dev.trimtab.model.TargetId;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,12 +58,9 @@ public final class Approvals {
     /** How people sign in. Service tokens and certificates are for programs. */
     private static final Set<String> OF_PEOPLE = Set.of("password", "token", "oidc");
 
-    private static final String OF_GIT = "git";
-    private static final String OF_WORKFLOWS = "workflow";
-
     private final Services services;
     private final Requests requests;
-    private final ApprovalCheck check;
+
     private final SecureRandom random = new SecureRandom();
 
     public record Services(
@@ -76,28 +75,42 @@ public final class Approvals {
     /** A request as one principal sees it. */
     public record View(ApprovalRequest request, Status status, boolean mayDecide, boolean mayWithdraw) {}
 
-    /** Puts the rules in force. It is the last check to be added: nobody is asked to approve what another check refuses. */
     public Approvals(Services services) {
         this.services = services;
         this.requests = new Requests(services.store(), services.changeSets(), services.clock());
-        this.check = new ApprovalCheck(ApprovalRule.section(services.targets()), services, requests, (command, needed) -> refusal(command, needed, false));
-        services.transactions().addCheck(check);
     }
 
-    /** The rules that a valid change set falls under, with their approver groups. */
-    public SortedMap<String, Set<String>> needs(Principal owner, ChangeSet set) {
-        if (!check.hasRuleFor(set.targets())) {
-            return new TreeMap<>();
-        }
-        try {
-            return examine(owner, set).map(needed -> needed.rules).orElseGet(TreeMap::new);
-        } catch (FailureException _) {
-            return new TreeMap<>(); // its commit says what else is in the way
-        }
+    /** Lets a change pass with an approval of exactly its difference, which it uses up; diverts any other. A dry run uses none. */
+    public Verdict admit(Write write, Referral needed) {
+        Command command = write.command();
+        String digest = needed.difference().digest();
+        return requests.all().stream()
+                .filter(one -> !command.dryRun()
+                        && one.status() == Status.APPROVED
+                        && isAuthor(command.principal(), one.request()))
+                .filter(one ->
+                        one.request().digest().equals(digest) && one.request().satisfies(needed.rules()))
+                .findFirst()
+                .<Verdict>map(one -> new Verdict.Allow(use(one, write)))
+                .orElseGet(() -> new Verdict.Divert(needed));
     }
 
-    private Optional<Needed> examine(Principal owner, ChangeSet set) {
-        return check.examine(new Command(owner, set.operations(), "", "", Map.of(), true), services.transactions());
+    /** The change set goes too, also if the change comes another way. */
+    private List<RecordChange> use(Stored approval, Write write) {
+        List<RecordChange> records = new ArrayList<>();
+        records.add(approval.replacedBy(approval.request().committedAt(write.time())));
+        requests.draft(approval.request())
+                .filter(draft -> write.command().records().stream()
+                        .noneMatch(own -> own.key().equals(draft.key())))
+                .ifPresent(draft -> records.add(RecordChange.remove(draft)));
+        return records;
+    }
+
+    /** What a change needs; empty if no rule is about it. Throws whatever refuses it: nobody is asked to approve that. */
+    private Optional<Referral> examine(Principal author, List<Operation> operations) {
+        return Referral.among(services.transactions()
+                .commit(new Command(author, operations).asDryRun())
+                .objections());
     }
 
     /** The ids of a principal's open requests, by the ids of their change sets. */
@@ -154,7 +167,7 @@ public final class Approvals {
         if (!review.conflicts().isEmpty()) {
             throw new ConflictsException(review.conflicts());
         }
-        Needed needed = examine(author, review.set())
+        Referral needed = examine(author, review.set().operations())
                 .orElseThrow(() -> precondition("no rule is about change set " + changeSet + "; it can be committed"));
         Stored stored = file(
                 author,
@@ -164,7 +177,7 @@ public final class Approvals {
         return new View(stored.request(), stored.status(), false, true);
     }
 
-    private synchronized Stored file(Principal author, String comment, Needed needed, @Nullable Draft draft) {
+    private synchronized Stored file(Principal author, String comment, Referral needed, @Nullable Draft draft) {
         Optional<Stored> open =
                 same(author, needed).filter(one -> one.status().isOpen()).findFirst();
         if (open.isPresent()) {
@@ -172,7 +185,7 @@ public final class Approvals {
         }
         byte[] id = new byte[ID_BYTES];
         random.nextBytes(id);
-        Difference difference = needed.difference;
+        Difference difference = needed.difference();
         var request = new ApprovalRequest(
                 HexFormat.of().formatHex(id),
                 author.subject(),
@@ -182,7 +195,7 @@ public final class Approvals {
                 difference.digest(),
                 !difference.guesses().isEmpty(),
                 difference.targets().stream().map(TargetId::value).toList(),
-                needed.rules,
+                needed.rules(),
                 draft,
                 List.of(),
                 null);
@@ -191,16 +204,16 @@ public final class Approvals {
     }
 
     /** The author's requests for this difference under these rules. */
-    private Stream<Stored> same(Principal author, Needed needed) {
-        String digest = needed.difference.digest();
+    private Stream<Stored> same(Principal author, Referral needed) {
+        String digest = needed.difference().digest();
         return requests.all().stream()
                 .filter(one -> isAuthor(author, one.request())
                         && one.request().digest().equals(digest)
-                        && one.request().needs().equals(needed.rules));
+                        && one.request().needs().equals(needed.rules()));
     }
 
     /** Git and workflows cannot ask, so their request is made here. They send the change again until it is decided. */
-    private FailureException refusal(Command command, Needed needed, boolean isWhole) {
+    FailureException refusal(Command command, Referral needed, boolean isWhole) {
         Principal author = command.principal();
         Optional<Stored> known = same(author, needed)
                 .filter(one -> one.status().isOpen() || one.status() == Status.REJECTED)
@@ -208,11 +221,14 @@ public final class Approvals {
         if (known.isPresent()) {
             return refusal(needed, known.get());
         }
-        boolean isGit = author.method().equals(OF_GIT);
-        if (isGit && !isWhole && needed.targets.size() < needed.difference.targets().size()) {
-            return refusal(needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
+        boolean isGit = author.source() == Source.GIT;
+        if (isGit
+                && !isWhole
+                && needed.targets().size() < needed.difference().targets().size()) {
+            return refusal(
+                    needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
         }
-        if (!isGit && !author.method().equals(OF_WORKFLOWS)) {
+        if (!isGit && author.source() != Source.WORKFLOW) {
             return refusal(needed, way(author, needed), "", Duration.ZERO);
         }
         try {
@@ -224,7 +240,7 @@ public final class Approvals {
         }
     }
 
-    private String way(Principal author, Needed needed) {
+    private String way(Principal author, Referral needed) {
         String other = requests.all().stream()
                 .filter(one -> one.status() == Status.APPROVED && isAuthor(author, one.request()))
                 .filter(one -> isAbout(one.request(), needed))
@@ -236,14 +252,13 @@ public final class Approvals {
                 + "ask for it in the portal, with --request-approval, or with the REST header 'Prefer: request-approval'";
     }
 
-    private static boolean isAbout(ApprovalRequest request, Needed needed) {
-        return needed.targets.stream().map(TargetId::value).anyMatch(request.targets()::contains);
+    private static boolean isAbout(ApprovalRequest request, Referral needed) {
+        return needed.targets().stream().map(TargetId::value).anyMatch(request.targets()::contains);
     }
 
     /** Asks for the approval of all of a command of Git, also of its targets that need none. Gives what its author is told. */
     public Optional<Failure.ApprovalRequired> requestWhole(Command command) {
-        var dryRun = new Command(command.principal(), command.operations(), "", "", Map.of(), true);
-        return check.examine(dryRun, services.transactions())
+        return examine(command.principal(), command.operations())
                 .map(needed -> refusal(command, needed, true).failure())
                 .filter(Failure.ApprovalRequired.class::isInstance)
                 .map(Failure.ApprovalRequired.class::cast);
@@ -256,7 +271,7 @@ public final class Approvals {
                 .forEach(requests::remove);
     }
 
-    private FailureException refusal(Needed needed, Stored known) {
+    private FailureException refusal(Referral needed, Stored known) {
         ApprovalRequest request = known.request();
         Decision rejection = request.rejection().orElse(null);
         if (rejection != null) {
@@ -269,24 +284,24 @@ public final class Approvals {
         return refusal(needed, waits(request), request.id(), Duration.ofSeconds(Math.clamp(seconds, 1, 60)));
     }
 
-    private static FailureException refusal(Needed needed, String state, String request, Duration retryAfter) {
-        return new Failure.ApprovalRequired(needs(needed.rules) + state, needed.targets, request, retryAfter)
+    private static FailureException refusal(Referral needed, String state, String request, Duration retryAfter) {
+        return new Failure.ApprovalRequired(needs(needed.rules()) + "; " + state, needed.targets(), request, retryAfter)
                 .asException();
     }
 
     /** What the author of a request is told in place of the change's result. */
     public static Failure waiting(ApprovalRequest request) {
         return new Failure.ApprovalRequired(
-                needs(request.needs()) + waits(request),
+                needs(request.needs()) + "; " + waits(request),
                 request.targets().stream().map(TargetId::new).toList(),
                 request.id(),
                 Duration.ZERO);
     }
 
-    private static String needs(Map<String, Set<String>> rules) {
+    static String needs(Map<String, Set<String>> rules) {
         return rules.entrySet().stream()
                 .map(rule -> String.join(" or ", new TreeSet<>(rule.getValue())) + " (rule " + rule.getKey() + ")")
-                .collect(Collectors.joining(" and by ", "the change needs approval by ", "; "));
+                .collect(Collectors.joining(" and by ", "the change needs approval by ", ""));
     }
 
     private static String waits(ApprovalRequest request) {

@@ -2,11 +2,10 @@ package dev.trimtab.core.approval;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dev.trimtab.core.admission.Guesses;
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.candidate.Guesses;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
@@ -27,14 +26,14 @@ import java.util.function.Consumer;
  *
  * @param guesses what it writes and its author cannot read
  */
-record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<TargetId, List<Path>> guesses) {
+public record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<TargetId, List<Path>> guesses) {
 
-    static Difference of(WriteCheck.Write write, Targets targets, Authorizer authorizer) {
+    public static Difference of(Write write, Authorizer authorizer) {
         SortedMap<TargetId, TargetChange> changes = new TreeMap<>();
         write.parts().forEach((target, part) -> changes.put(target, part.change()));
         SortedMap<TargetId, List<Path>> guesses = new TreeMap<>();
         for (TargetId target : write.named()) {
-            write.model(target, targets)
+            write.model(target)
                     .map(model -> Guesses.of(authorizer, write.command(), target, model))
                     .filter(paths -> !paths.isEmpty())
                     .ifPresent(paths -> guesses.put(target, paths));
@@ -43,7 +42,7 @@ record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<TargetId,
     }
 
     /** The same with its edits in an order that does not depend on the order of the operations. */
-    Difference sorted(WriteCheck.Write write) {
+    public Difference sorted(Write write) {
         SortedMap<TargetId, TargetChange> sorted = new TreeMap<>();
         write.parts()
                 .forEach((target, part) -> sorted.put(
@@ -51,16 +50,10 @@ record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<TargetId,
         return new Difference(sorted, guesses);
     }
 
-    SortedSet<TargetId> targets() {
+    public SortedSet<TargetId> targets() {
         SortedSet<TargetId> all = new TreeSet<>(changes.keySet());
         all.addAll(guesses.keySet());
         return all;
-    }
-
-    boolean isAt(ApprovalRule rule, TargetId target) {
-        TargetChange change = changes.get(target);
-        return (change != null && rule.concerns(target, change))
-                || guesses.getOrDefault(target, List.of()).stream().anyMatch(path -> rule.concerns(target, path));
     }
 
     /** Equal for the same values before and after, whatever else has changed. It is never shown: secrets are in it. */

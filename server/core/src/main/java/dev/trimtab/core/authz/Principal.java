@@ -1,8 +1,8 @@
 package dev.trimtab.core.authz;
 
-import org.jspecify.annotations.Nullable;
 import dev.trimtab.model.TargetId;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who acts.
@@ -11,16 +11,22 @@ import java.util.Set;
  * @param groups what the policy goes by
  * @param method how the principal was authenticated: {@code password}, {@code token}, {@code certificate}, ...
  * @param origin from where
+ * @param source of its commands
  * @param referable the only targets to which it may add references; null for all that it may read
  */
 public record Principal(
-        String subject, Set<String> groups, String method, Origin origin, @Nullable Set<TargetId> referable) {
+        String subject,
+        Set<String> groups,
+        String method,
+        Origin origin,
+        Source source,
+        @Nullable Set<TargetId> referable) {
     public Principal {
         groups = Set.copyOf(groups);
     }
 
     public Principal(String subject, Set<String> groups, String method, Origin origin) {
-        this(subject, groups, method, origin, null);
+        this(subject, groups, method, origin, Source.CLIENT, null);
     }
 
     public Principal(String subject, Set<String> groups, String method) {
@@ -29,12 +35,17 @@ public record Principal(
 
     /** The same, somewhere else. */
     public Principal from(Origin other) {
-        return new Principal(subject, groups, method, other, referable);
+        return new Principal(subject, groups, method, other, source, referable);
+    }
+
+    /** The same, as another source of commands. */
+    public Principal as(Source other) {
+        return new Principal(subject, groups, method, origin, other, referable);
     }
 
     /** The same, for whom the ends of references in all other targets do not exist. */
     public Principal referringOnlyTo(Set<TargetId> targets) {
-        return new Principal(subject, groups, method, origin, Set.copyOf(targets));
+        return new Principal(subject, groups, method, origin, source, Set.copyOf(targets));
     }
 
     public boolean mayReferTo(TargetId target) {

@@ -4,6 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.catalog.TargetCatalog;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.plugin.Plugin;
@@ -75,7 +76,7 @@ public final class CandidateBuilder {
                 trees,
                 targets,
                 parts,
-                target -> pending.command().undoesPendingCommit()
+                target -> !Check.RIGHTS.appliesTo(pending.command().source())
                         ? PolicyDecision.EVERYTHING
                         : pending.command().principal().mayReferTo(target)
                                 ? catalogs.authorizer().decide(pending.command().principal(), Action.READ, target)

@@ -129,7 +129,7 @@ public final class ModelChanges {
     }
 
     /** A model that will be served once the candidate is committed. */
-    Optional<ServedModel> find(ModelId id) {
+    public Optional<ServedModel> find(ModelId id) {
         Optional<Added> change = changed.get(id);
         return change == null ? models.find(id) : change.map(Added::served);
     }

@@ -21,7 +21,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * @param entry its place there
  * @param leaves its values by the name of their leaf
  */
-record RolePermission(Path entry, Map<String, List<String>> leaves) {
+public record RolePermission(Path entry, Map<String, List<String>> leaves) {
     static final Path ROLES = Path.parse("/system/roles/role");
 
     /** The permissions of the role with these keys; none if there is no such role. */
@@ -57,7 +57,7 @@ record RolePermission(Path entry, Map<String, List<String>> leaves) {
     }
 
     /** Empty for a text that fits the pattern of its type and is no path, such as one with the same key twice. */
-    static Optional<Path> path(String text) {
+    public static Optional<Path> path(String text) {
         try {
             return Optional.of(Path.parse(text));
         } catch (IllegalArgumentException _) {

@@ -8,6 +8,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RecordChangedException;
@@ -354,6 +355,13 @@ public final class ChangeSets {
     /** What the change set would lead to now. Quick when neither it nor its targets have changed since the last time. */
     public Review review(Principal owner, String id) {
         return reviews.of(owner, draft(owner, id));
+    }
+
+    /** What the admission chain says to a valid change set now. */
+    public List<Objection> objections(Principal owner, ChangeSet set) {
+        return set.changes().isEmpty()
+                ? List.of()
+                : transactions.tryOut(new Command(owner, set.operations())).objections();
     }
 
     /** A target as the change set would leave it, as far as its owner may see it; empty where there is none. */

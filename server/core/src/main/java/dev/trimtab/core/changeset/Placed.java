@@ -60,9 +60,13 @@ record Placed(
                                 .node());
     }
 
-    /** The operation with its path as the model writes it. */
+    /** The operation with its path as the model writes it, and its value as JSON, which is all that a change set stores. */
     Operation canonical() {
-        return with(operation.value());
+        if (value == null || operation.value() == null || operation.value() instanceof Value.Json) {
+            return with(operation.value());
+        }
+        var options = new JsonWriter.Options(true, false, Content.CONFIG, 0);
+        return with(new Value.Json(JsonWriter.write(at, value, options, Visibility.ALL, Existence.STORED), true));
     }
 
     private Operation with(@Nullable Value value) {

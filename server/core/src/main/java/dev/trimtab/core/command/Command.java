@@ -1,6 +1,7 @@
 package dev.trimtab.core.command;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -39,7 +40,7 @@ public record Command(
         CLAIMED,
         /** Somebody asks for it, or has said what it consists of. */
         REQUESTED,
-        /** The server takes back exactly one transaction, as was agreed when that was made. It needs no approval. */
+        /** The server takes back exactly one transaction, as was agreed when that was made.  */
         AUTOMATIC
     }
 
@@ -111,9 +112,17 @@ public record Command(
                 principal, operations, comment, idempotencyKey, expected, dryRun, others, undo, confirmation);
     }
 
-    /** Whether it takes back a commit that was not confirmed. No right, and no rule on who may change what, stands in its way. */
-    public boolean undoesPendingCommit() {
-        return undo == Undo.AUTOMATIC
-                && records.stream().anyMatch(record -> record.key().startsWith(Confirmation.LOCKS));
+    /** That of its principal, unless the server takes a transaction back in their name. */
+    public Source source() {
+        if (undo != Undo.AUTOMATIC) {
+            return principal.source();
+        }
+        boolean unlocks = records.stream().anyMatch(record -> record.key().startsWith(Confirmation.LOCKS));
+        return unlocks ? Source.PENDING_UNDO : Source.REFUSAL_UNDO;
+    }
+
+    /** The same as a dry run. */
+    public Command asDryRun() {
+        return new Command(principal, operations, comment, "", expected, true, List.of(), undo, confirmation);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param allocated the values of its allocations, in their order, as far as the principal may read them
  * @param effects what it does that an undo cannot repair; empty in the answer to a repeated request
  * @param isUndo whether it takes a transaction back; false in the answer to a repeated request
+ * @param objections of a dry run: why the same command would not be committed as it is
  */
 public record CommitResult(
         long index,
@@ -22,31 +23,37 @@ public record CommitResult(
         Map<TargetId, TargetChange> targets,
         List<Allocated> allocated,
         List<DestructiveEffect> effects,
-        boolean isUndo) {
+        boolean isUndo,
+        List<Objection> objections) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
         effects = List.copyOf(effects);
+        objections = List.copyOf(objections);
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
-        this(index, time, targets, List.of(), List.of(), false);
+        this(index, time, targets, List.of(), List.of(), false, List.of());
     }
 
     public CommitResult withAllocated(List<Allocated> values) {
-        return new CommitResult(index, time, targets, values, effects, isUndo);
+        return new CommitResult(index, time, targets, values, effects, isUndo, objections);
     }
 
     public CommitResult withTargets(Map<TargetId, TargetChange> others) {
-        return new CommitResult(index, time, others, allocated, effects, isUndo);
+        return new CommitResult(index, time, others, allocated, effects, isUndo, objections);
     }
 
     public CommitResult withEffects(List<DestructiveEffect> others) {
-        return new CommitResult(index, time, targets, allocated, others, isUndo);
+        return new CommitResult(index, time, targets, allocated, others, isUndo, objections);
     }
 
     public CommitResult asUndo(boolean undoes) {
-        return new CommitResult(index, time, targets, allocated, effects, undoes);
+        return new CommitResult(index, time, targets, allocated, effects, undoes, objections);
+    }
+
+    public CommitResult withObjections(List<Objection> others) {
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, others);
     }
 
     /** The revision a target came to; for a dry run, would have come to. */

@@ -1,23 +1,20 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.CandidateBuilder;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.candidate.WorkingTrees;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -30,16 +27,13 @@ final class Builders {
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("trimtab-builder-", 1).factory());
 
-    private final List<WriteCheck> checks = new CopyOnWriteArrayList<>();
+    private final AdmissionChain admission;
 
-    Builders(Catalogs catalogs, WorkingTrees trees, InstantSource clock) {
+    Builders(Catalogs catalogs, WorkingTrees trees, AdmissionChain admission, InstantSource clock) {
+        this.admission = admission;
         this.catalogs = catalogs;
         this.trees = trees;
         this.clock = clock;
-    }
-
-    List<WriteCheck> checks() {
-        return checks;
     }
 
     ExecutorService threads() {
@@ -57,20 +51,18 @@ final class Builders {
             Candidate candidate =
                     new CandidateBuilder(catalogs, trees, pending).build().withoutIdle();
             Instant now = clock.instant();
-            var write = new WriteCheck.Write(pending.command(), candidate.parts(), system, now);
-            List<RecordChange> records = new ArrayList<>(pending.command().records());
-            boolean isExempt = pending.command().undoesPendingCommit();
-            for (WriteCheck check : checks) {
-                if (!isExempt || check.seesEveryCommand()) {
-                    records.addAll(check.check(write));
-                }
+            AdmissionChain.Decision decision = admission.decide(candidate, system, now);
+            Optional<Objection> objection = Objection.deciding(decision.objections());
+            if (objection.isPresent() && !pending.command().dryRun()) {
+                throw new AdmissionChain.NotAdmittedException(objection.get());
             }
             pending.parts().set(candidate.parts());
             if (!pending.command().dryRun() && candidate.changesAnything()) {
                 pending.stopwatch().validated();
-                return Optional.of(Built.of(candidate, records, now));
+                return Optional.of(Built.of(candidate, decision.records(), now));
             }
-            return reply(Reply.of(pending, new CommitResult(0, now, candidate.changes())));
+            return reply(Reply.of(
+                    pending, new CommitResult(0, now, candidate.changes()).withObjections(decision.objections())));
         } catch (UnansweredException e) {
             pending.result().completeExceptionally(e);
             return Optional.empty();

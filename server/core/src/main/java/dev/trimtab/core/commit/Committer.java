@@ -1,12 +1,12 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Previews;
 import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.candidate.WorkingTrees;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.store.ConfigStore;
@@ -59,6 +59,7 @@ public final class Committer {
     private final List<SlowBuild> slow = new ArrayList<>();
     private final CommandQueue queue;
     private final LogFollower log;
+    private final AdmissionChain admission;
     private final Builders builders;
     private final Previews previews;
     private final RepeatedRequests repeated;
@@ -92,7 +93,8 @@ public final class Committer {
         this.patience = settings.patience();
         this.queue = new CommandQueue(settings.queueMax());
         this.log = new LogFollower(store, catalogs, targets, keys, trees);
-        this.builders = new Builders(catalogs, trees, clock);
+        this.admission = new AdmissionChain(catalogs, targets);
+        this.builders = new Builders(catalogs, trees, admission, clock);
         this.previews = new Previews(catalogs, trees, targets);
         this.repeated = new RepeatedRequests(store, keys, builders.threads());
         this.writer = new LogWriter(store, log, trees, queue, builders.threads());
@@ -108,8 +110,8 @@ public final class Committer {
     }
 
     /** What every command has to pass; for any thread, which may add to it. */
-    public List<WriteCheck> checks() {
-        return builders.checks();
+    public AdmissionChain admission() {
+        return admission;
     }
 
     /** Previews of commands on these trees; for any thread. */

@@ -1,6 +1,7 @@
 package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Step;
 import dev.trimtab.core.command.Command;
@@ -36,7 +37,7 @@ import java.util.stream.Collectors;
  * to do at later starts. Source: docs/adr/0039.
  */
 public final class Canonicalization {
-    private static final Principal SERVER = new Principal("upgrade", Set.of(), "configuration");
+    private static final Principal SERVER = new Principal("upgrade", Set.of(), "configuration").as(Source.UPGRADE);
     private static final String COMMENT = "values in canonical form (RFC 6991)";
     /** Commits per target. Each refusal names up to 100 violations, whose values are then kept. */
     private static final int ATTEMPTS_MAX = 20;
@@ -100,11 +101,6 @@ public final class Canonicalization {
             // A target was refused, and has been adjusted or left out.
         }
         run.conversions.forEach(run::reportKept);
-    }
-
-    /** Whether a command is this conversion, which changes no value. */
-    public static boolean isBy(Principal principal) {
-        return principal.equals(SERVER);
     }
 
     private boolean commit() {

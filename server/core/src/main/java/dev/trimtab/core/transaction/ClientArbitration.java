@@ -1,6 +1,8 @@
 package dev.trimtab.core.transaction;
 
 import com.google.common.util.concurrent.Striped;
+import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -14,6 +16,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -33,6 +36,7 @@ public final class ClientArbitration {
     private final Targets targets;
     private final EarlierTargets earlier;
     private final Authorizer authorizer;
+    private final AdmissionChain admission;
 
     /** A new master waits for the changes of the old one that are under way, so that none of them lands after its own. */
     private final Striped<ReadWriteLock> gates = Striped.lazyWeakReadWriteLock(4096);
@@ -60,7 +64,13 @@ public final class ClientArbitration {
         }
     }
 
-    ClientArbitration(ConfigStore store, Targets targets, EarlierTargets earlier, Authorizer authorizer) {
+    ClientArbitration(
+            ConfigStore store,
+            Targets targets,
+            EarlierTargets earlier,
+            Authorizer authorizer,
+            AdmissionChain admission) {
+        this.admission = admission;
         this.store = store;
         this.targets = targets;
         this.earlier = earlier;
@@ -77,6 +87,7 @@ public final class ClientArbitration {
         check(principal, claim);
         ReadWriteLock gate = gates.get(claim.key());
         if (isNewMaster(claim) && !isDryRun) {
+            admission.require(new Control(Control.Kind.CLAIM, principal, principal.subject(), Duration.ZERO));
             holding(gate.writeLock(), () -> elect(claim));
         }
         return holding(gate.readLock(), () -> {

@@ -1,20 +1,22 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.WriteCheck;
-import dev.trimtab.core.catalog.TargetCatalog;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.command.TargetLockedException;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.target.TargetSettings;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,21 +26,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Locks the targets of a commit that has to be confirmed, and refuses other changes of them. Thread-safe. See ADR 80. */
-final class CommitLocks implements WriteCheck {
-    private final RecordStore store;
-    private final Targets targets;
+final class CommitLocks implements AdmissionCheck {
+    private final ConfigStore store;
     private final Authorizer authorizer;
 
     /** Targets that have had a lock since this node leads. Changes of the others cost nothing here. */
     private final Set<TargetId> everLocked = ConcurrentHashMap.newKeySet();
 
-    CommitLocks(RecordStore store, Targets targets, Authorizer authorizer) {
+    CommitLocks(ConfigStore store, Authorizer authorizer) {
         this.store = store;
-        this.targets = targets;
+
         this.authorizer = authorizer;
     }
 
@@ -49,24 +48,52 @@ final class CommitLocks implements WriteCheck {
     }
 
     @Override
-    public List<RecordChange> check(WriteCheck.Write write) {
+    public Check place() {
+        return Check.LOCK;
+    }
+
+    @Override
+    public Verdict check(Write write) {
         Command command = write.command();
         Confirmation confirmation = command.confirmation();
-        if (command.dryRun()
-                || (confirmation == null && everLocked.isEmpty())
-                || Canonicalization.isBy(command.principal())) {
-            return List.of();
+        if (confirmation == null && everLocked.isEmpty()) {
+            return Verdict.ALLOW;
         }
         NavigableSet<TargetId> wanted = wanted(write);
         List<TargetId> contested = wanted.stream().filter(everLocked::contains).toList();
+        if (write.source() == Source.STOP && confirmation == null && leavesUndoPossible(write)) {
+            return Verdict.ALLOW;
+        }
         contested.forEach(target -> requireUnlocked(command.principal(), target));
-        if (confirmation != null) {
-            return lock(write, confirmation, wanted);
+        if (command.dryRun()) {
+            return Verdict.ALLOW;
         }
         // A lock may be on its way to the log. Then the store refuses this command, and it is checked again.
-        return contested.stream()
-                .map(target -> new RecordChange(CommitRecord.lockKey(target), RecordChange.ABSENT, Optional.empty()))
+        return new Verdict.Allow(
+                confirmation != null
+                        ? lock(write, confirmation, wanted)
+                        : contested.stream()
+                                .map(target -> new RecordChange(
+                                        CommitRecord.lockKey(target), RecordChange.ABSENT, Optional.empty()))
+                                .toList());
+    }
+
+    /** A stop passes a lock, unless the waiting commit has changed the same place: it could then not be undone. */
+    private boolean leavesUndoPossible(Write stop) {
+        List<Edit> edits = stop.parts().values().stream()
+                .flatMap(part -> part.edits().stream())
                 .toList();
+        return CommitRecord.of(TargetId.SYSTEM, store)
+                .map(stored -> stored.commit()
+                        .transaction(store)
+                        .map(waiting -> waiting.targets().get(TargetId.SYSTEM))
+                        .map(TargetChange::edits)
+                        .orElse(List.of()))
+                .filter(waiting -> waiting.stream()
+                        .noneMatch(theirs -> edits.stream()
+                                .anyMatch(own -> theirs.path().contains(own.path())
+                                        || own.path().contains(theirs.path()))))
+                .isPresent();
     }
 
     void requireUnlocked(Principal principal, TargetId target) {
@@ -88,7 +115,7 @@ final class CommitLocks implements WriteCheck {
                 || authorizer.decide(principal, Action.WRITE, target).allowsAnything();
     }
 
-    private List<RecordChange> lock(WriteCheck.Write write, Confirmation confirmation, NavigableSet<TargetId> wanted) {
+    private List<RecordChange> lock(Write write, Confirmation confirmation, NavigableSet<TargetId> wanted) {
         if (wanted.isEmpty()) {
             return List.of();
         }
@@ -100,32 +127,20 @@ final class CommitLocks implements WriteCheck {
                 part == null ? 0 : part.ground().base().revision().next().value();
         String author = write.command().principal().subject();
         Instant deadline = write.time().plus(confirmation.within());
-        return new CommitRecord(confirmation.id(), author, deadline, anchor, revision, wanted).creation();
+        return new CommitRecord(confirmation.id(), author, write.time(), deadline, anchor, revision, wanted).creation();
     }
 
     /** The targets that a command writes to, changes, adds, removes or gives another model. */
-    private NavigableSet<TargetId> wanted(WriteCheck.Write write) {
+    private NavigableSet<TargetId> wanted(Write write) {
         NavigableSet<TargetId> wanted = new TreeSet<>(write.parts().keySet());
         // A client's write is refused even if it changes nothing. The server's own is not: the plugin folder repeats
         // itself at each start.
-        if (write.command().confirmation() != null
-                || !write.command().principal().origin().equals(Origin.SERVER)) {
+        if (write.command().confirmation() != null || write.source() == Source.CLIENT) {
             write.command().operations().stream()
                     .filter(operation -> !(operation instanceof Operation.Require))
                     .forEach(operation -> wanted.add(operation.target()));
         }
-        Candidate.Part system = write.parts().get(TargetId.SYSTEM);
-        if (system != null) {
-            var catalog = new TargetCatalog(system.tree().served());
-            NormalizedNode after = system.tip().getRootNode().dataAfter();
-            Set<TargetId> known =
-                    targets.all().stream().map(view -> view.snapshot().target()).collect(Collectors.toSet());
-            catalog.touched(system.edits(), known, after).stream()
-                    .filter(target -> !catalog.find(target, write.system())
-                            .map(TargetSettings::model)
-                            .equals(catalog.find(target, after).map(TargetSettings::model)))
-                    .forEach(wanted::add);
-        }
+        wanted.addAll(write.modelChanges().keySet());
         return wanted;
     }
 }

@@ -26,12 +26,19 @@ import java.util.TreeSet;
  * A commit that waits for its confirmation, as the store has it: one record, and a lock for each target that names it. They are written
  * with the transaction, and removed with the one that undoes it.
  *
+ * @param begun when it was made; its deadline if an earlier release has made it
  * @param anchor the target after which the record is named; one that the commit changed, if it changed any
  * @param revision what the commit made of the anchor; 0 if it changed nothing
  * @param locked the targets that nobody else may change meanwhile
  */
 record CommitRecord(
-        String id, String author, Instant deadline, TargetId anchor, long revision, NavigableSet<TargetId> locked) {
+        String id,
+        String author,
+        Instant begun,
+        Instant deadline,
+        TargetId anchor,
+        long revision,
+        NavigableSet<TargetId> locked) {
     private static final String COMMITS = "pending-commits/";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -46,8 +53,8 @@ record CommitRecord(
         }
 
         RecordChange withDeadline(Instant other) {
-            var moved =
-                    new CommitRecord(commit.id, commit.author, other, commit.anchor, commit.revision, commit.locked);
+            var moved = new CommitRecord(
+                    commit.id, commit.author, commit.begun, other, commit.anchor, commit.revision, commit.locked);
             return RecordChange.replace(record, moved.encode());
         }
     }
@@ -90,6 +97,7 @@ record CommitRecord(
         ObjectNode json = JSON.createObjectNode()
                 .put("id", id)
                 .put("author", author)
+                .put("begun", begun.toString())
                 .put("deadline", deadline.toString())
                 .put("revision", revision);
         locked.forEach(target -> json.withArrayProperty("locked").add(target.value()));
@@ -101,10 +109,12 @@ record CommitRecord(
             JsonNode json = JSON.readTree(record.value());
             NavigableSet<TargetId> locked = new TreeSet<>();
             json.path("locked").forEach(name -> locked.add(new TargetId(name.asText())));
+            Instant deadline = Instant.parse(json.path("deadline").asText());
             var commit = new CommitRecord(
                     json.path("id").asText(),
                     json.path("author").asText(),
-                    Instant.parse(json.path("deadline").asText()),
+                    json.has("begun") ? Instant.parse(json.path("begun").asText()) : deadline,
+                    deadline,
                     new TargetId(record.key().substring(COMMITS.length())),
                     json.path("revision").asLong(),
                     locked);

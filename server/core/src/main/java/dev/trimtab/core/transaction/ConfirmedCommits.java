@@ -1,5 +1,7 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.admission.Control;
+import dev.trimtab.core.admission.Control.Kind;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
@@ -30,6 +32,7 @@ import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +78,7 @@ public final class ConfirmedCommits {
         this.authorizer = authorizer;
         this.audit = audit;
         this.clock = clock;
-        this.locks = new CommitLocks(store, targets, authorizer);
+        this.locks = new CommitLocks(store, authorizer);
     }
 
     CommitLocks locks() {
@@ -120,20 +123,29 @@ public final class ConfirmedCommits {
      *     with another id, {@code Denied} if the principal may not decide on it
      */
     public void confirm(Principal principal, String id, @Nullable TargetId target) {
-        decide(principal, "confirm", id, target, stored -> stored.removal(store));
+        decide(principal, Kind.CONFIRM, id, target, Duration.ZERO, stored -> stored.removal(store));
     }
 
-    /** Sets the deadline anew, counted from now. Fails as {@link #confirm} does. */
+    /** Sets the deadline anew, counted from now, and at most 24 hours after the commit. Fails as {@link #confirm} does. */
     public PendingCommit extend(Principal principal, Confirmation wanted, @Nullable TargetId target) {
         Instant deadline = clock.instant().plus(wanted.within());
-        decide(principal, "extend", wanted.id(), target, stored -> List.of(stored.withDeadline(deadline)));
+        decide(principal, Kind.EXTEND, wanted.id(), target, wanted.within(), stored -> {
+            Instant latest = stored.commit().begun().plus(Confirmation.WITHIN_MAX);
+            if (deadline.isAfter(latest)) {
+                throw new Failure.FailedPrecondition(
+                                "commit '" + wanted.id() + "' may lock its targets for 24 hours at most, until "
+                                        + latest.truncatedTo(ChronoUnit.SECONDS) + "; confirm or cancel it by then")
+                        .asException();
+            }
+            return List.of(stored.withDeadline(deadline));
+        });
         return seen(principal, find(principal, wanted.id(), target));
     }
 
     /** Undoes the change now. Fails as {@link #confirm} does, or as the undo does. */
     public CommitResult cancel(Principal principal, String id, @Nullable TargetId target) {
         try {
-            return undo(allowed(principal, "cancel", id, target), principal, "was cancelled");
+            return undo(allowed(principal, Kind.CANCEL, id, target, Duration.ZERO), principal, "was cancelled");
         } catch (RecordChangedException _) {
             return cancel(principal, id, target);
         } catch (FailureException e) {
@@ -154,18 +166,19 @@ public final class ConfirmedCommits {
 
     private void decide(
             Principal principal,
-            String verb,
+            Kind kind,
             String id,
             @Nullable TargetId target,
+            Duration within,
             Function<Stored, List<RecordChange>> changes) {
         Stored stored;
         do {
-            stored = allowed(principal, verb, id, target);
+            stored = allowed(principal, kind, id, target, within);
             if (isOverdue(stored)) {
                 requireUndoRefused(stored);
             }
         } while (!store.change(changes.apply(stored)));
-        note(principal, verb, stored.commit(), Outcome.DONE);
+        note(principal, kind, stored.commit(), Outcome.DONE);
     }
 
     /** An undo that only has to wait, for a model that is being loaded for example, does not make the deadline void. */
@@ -187,16 +200,36 @@ public final class ConfirmedCommits {
         }
     }
 
-    private Stored allowed(Principal principal, String verb, String id, @Nullable TargetId target) {
+    /** @param within from now to the new deadline; zero unless it is extended */
+    private Stored allowed(Principal principal, Kind kind, String id, @Nullable TargetId target, Duration within) {
         Stored stored = find(principal, id, target);
         CommitRecord commit = stored.commit();
-        if (!mayDecide(principal, commit, commit.transaction(store))) {
-            note(principal, verb, commit, Outcome.DENIED);
-            throw new Failure.Denied(principal.subject() + " may not " + verb + " commit '" + id
-                            + "': that needs the right to make its changes")
-                    .asException();
+        Optional<Transaction> transaction = commit.transaction(store);
+        try {
+            if (!mayDecide(principal, commit, transaction)
+                    || (kind == Kind.EXTEND && transaction.isEmpty() && !mayKeepLocked(principal, commit))) {
+                throw new Failure.Denied(principal.subject() + " may not " + kind.verb() + " commit '" + id
+                                + "': that needs the right to make its changes")
+                        .asException();
+            }
+            Duration duration = within.isZero()
+                    ? within
+                    : Duration.between(commit.begun(), clock.instant().plus(within));
+            transactions.admission().require(new Control(kind, principal, commit.author(), duration));
+            return stored;
+        } catch (FailureException e) {
+            note(principal, kind, commit, Outcome.DENIED);
+            throw e;
         }
-        return stored;
+    }
+
+    /** Whoever the lock of a commit without changes is in the way of may end it. To extend it takes more. */
+    private boolean mayKeepLocked(Principal principal, CommitRecord commit) {
+        return principal.subject().equals(commit.author())
+                || commit.locked().stream()
+                        .allMatch(target -> authorizer
+                                .decide(principal, Action.WRITE, target)
+                                .allows(Path.ROOT));
     }
 
     private Stored find(Principal principal, String id, @Nullable TargetId target) {
@@ -329,8 +362,8 @@ public final class ConfirmedCommits {
         }
     }
 
-    private void note(Principal principal, String verb, CommitRecord commit, Outcome outcome) {
-        String what = verb + " commit '" + commit.id() + "' of " + commit.anchor();
+    private void note(Principal principal, Kind kind, CommitRecord commit, Outcome outcome) {
+        String what = kind.verb() + " commit '" + commit.id() + "' of " + commit.anchor();
         audit.record(new AuditEvent(principal, AuditEvent.Action.CHANGE, what, outcome));
     }
 

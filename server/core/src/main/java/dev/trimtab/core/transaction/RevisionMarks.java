@@ -1,6 +1,10 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.StoredRecord;
@@ -19,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * <p>Each target has a record of its latest undos, which is written in the same entry of the log as the undo.
  */
-public final class RevisionMarks implements WriteCheck {
+public final class RevisionMarks implements AdmissionCheck {
     private static final String PREFIX = "undos/";
     private static final int KEPT = 100;
 
@@ -44,22 +48,22 @@ public final class RevisionMarks implements WriteCheck {
     }
 
     @Override
-    public boolean seesEveryCommand() {
-        return true;
+    public Check place() {
+        return Check.RECORDS;
     }
 
     @Override
-    public List<RecordChange> check(Write write) {
+    public Verdict check(Write write) {
         if (!write.command().isUndoForAdapters() || write.command().dryRun()) {
-            return List.of();
+            return Verdict.ALLOW;
         }
-        boolean cancels = write.command().undoesPendingCommit();
-        return write.parts().entrySet().stream()
+        boolean cancels = write.source() == Source.PENDING_UNDO;
+        return new Verdict.Allow(write.parts().entrySet().stream()
                 .filter(part -> !targets.backends(part.getKey()).isEmpty())
                 .map(part -> add(
                         part.getKey(),
                         new Undo(part.getValue().change().revision().value(), cancels)))
-                .toList();
+                .toList());
     }
 
     private RecordChange add(TargetId target, Undo undo) {

@@ -2,6 +2,7 @@ package dev.trimtab.core.transaction;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.authz.Action;
@@ -17,7 +18,6 @@ import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Step;
 import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.candidate.UnansweredException;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.Command;
@@ -25,6 +25,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.QuotedKeys;
@@ -145,10 +146,10 @@ public final class TransactionService implements AutoCloseable {
                 settings);
         this.queue = new CommitThread(committer, settings);
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
-        this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer);
+        this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.effects = new DestructiveEffects(targets, authorizer);
-        committer.checks().add(confirmedCommits.locks());
-        committer.checks().add(new RevisionMarks(store, targets));
+        committer.admission().add(confirmedCommits.locks());
+        committer.admission().add(new RevisionMarks(store, targets));
     }
 
     /** The commits that wait for their confirmation. */
@@ -218,9 +219,9 @@ public final class TransactionService implements AutoCloseable {
         effects.askOf(source);
     }
 
-    /** Adds a check that every later command has to pass. */
-    public void addCheck(WriteCheck check) {
-        committer.checks().add(check);
+    /** The checks that every command has to pass. */
+    public AdmissionChain admission() {
+        return committer.admission();
     }
 
     /** Brings the trees up to the log's end and begins to take commands; called once. */
@@ -255,15 +256,14 @@ public final class TransactionService implements AutoCloseable {
         long shown = shown();
         try {
             CommitResult result = carryOut(command, check(command), key, abandoned, stopwatch);
+            if (Objection.deciding(result.objections()).orElse(null) instanceof Objection.Denial denial) {
+                throw denial.refusal();
+            }
             observer.answered(stopwatch.stages(), result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
             return withVisibleEffects(command, result);
-        } catch (FailureException e) {
-            FailureException refusal = e;
-            for (WriteCheck check : committer.checks()) {
-                refusal = check.refused(command, refusal);
-            }
+        } catch (FailureException refusal) {
             observer.answered(stopwatch.stages(), 0, refusal.failure());
             audit.failed(command, action, refusal.failure(), isHidden(command));
             throw failures.of(command.principal(), refusal);
@@ -283,14 +283,29 @@ public final class TransactionService implements AutoCloseable {
                 .anyMatch(target -> !maySee(command.principal(), target));
     }
 
-    /** Commits steps that the server itself has made. They are validated, but not authorised. */
+    /**
+     * A dry run that answers with the objections of the admission chain, also with those that deny.
+     *
+     * @throws FailureException if it has no candidate: for the lack of rights, or because it does not fit the model
+     */
+    public CommitResult tryOut(Command command) {
+        Command dryRun = command.asDryRun();
+        try {
+            return withVisibleEffects(
+                    dryRun, carryOut(dryRun, check(dryRun), IdempotencyKey.NONE, () -> false, new Stopwatch()));
+        } catch (FailureException e) {
+            throw failures.of(command.principal(), e);
+        }
+    }
+
+    /** Commits steps that the server has decoded itself. */
     CommitResult commitDecoded(Command command, Map<TargetId, PendingCommand.DecodedSteps> decoded) {
         CommitResult result = carryOut(command, decoded, IdempotencyKey.NONE, () -> false, new Stopwatch());
         audit.done(command, AuditEvent.Action.CHANGE, result);
         return result;
     }
 
-    /** Commits an undo that the server itself has made. It is validated, but not authorised. */
+    /** Commits the undo of a commit that was not confirmed. It has no bound on its size. */
     CommitResult commitUndo(Command command) {
         CommitResult result = carryOut(command, Map.of(), IdempotencyKey.NONE, () -> false, new Stopwatch());
         audit.done(command, AuditEvent.Action.ROLLBACK, result);
@@ -317,14 +332,19 @@ public final class TransactionService implements AutoCloseable {
                         .asUndo(command.isUndoForAdapters())
                         .withEffects(effects.of(
                                 command, requireNonNull(pending.parts().get()), removals));
-                return command.dryRun() ? result.withTargets(dryRuns.of(command, result.targets())) : result;
+                return command.dryRun()
+                        ? result.withTargets(dryRuns.of(command, result.targets()))
+                                .withObjections(failures.ofObjections(command.principal(), result.objections()))
+                        : result;
+            } catch (AdmissionChain.NotAdmittedException e) {
+                throw admission().answer(command, e);
             } catch (UnansweredException e) {
                 if (abandoned.getAsBoolean()) {
                     throw PendingCommand.GIVEN_UP.asException();
                 }
                 answers = answers.with(e.questions());
             } catch (RecordChangedException e) {
-                if (e.isOf(command)) { // otherwise it is a write check's, which looks again
+                if (e.isOf(command)) { // otherwise it is a check's, which looks again
                     throw e;
                 }
             } catch (OvertakenException _) {

@@ -5,8 +5,10 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -43,6 +45,14 @@ record VisibleFailures(Authorizer authorizer) {
         return thrown.failure() instanceof Failure.Invalid
                 ? of(principal, thrown.failure()).asException()
                 : thrown;
+    }
+
+    List<Objection> ofObjections(Principal principal, List<Objection> objections) {
+        return objections.stream()
+                .map(one -> one instanceof Objection.Denial(Check check, FailureException refusal)
+                        ? new Objection.Denial(check, of(principal, refusal))
+                        : one)
+                .toList();
     }
 
     List<Mistake> of(Principal principal, List<Mistake> mistakes) {

@@ -8,9 +8,16 @@ import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.Conflict;
 import dev.trimtab.core.changeset.Review;
 import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetLockedException;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -63,8 +70,8 @@ public final class ChangeSetJson {
         }
     }
 
-    /** {@code valid} says whether the configuration would be; conflicts are for the owner to decide. */
-    static ObjectNode review(Review review) {
+    /** {@code valid} says whether nothing would refuse it; conflicts are for the owner to decide. */
+    static ObjectNode review(Review review, List<Objection> objections) {
         ObjectNode json = Json.object();
         ArrayNode edits = json.putArray("edits");
         ArrayNode migrated = Json.array();
@@ -81,10 +88,29 @@ public final class ChangeSetJson {
         if (!migrated.isEmpty()) {
             json.set("migrations", migrated);
         }
-        List<Mistake> mistakes = review.mistakes();
+        List<Mistake> mistakes = new ArrayList<>(review.mistakes());
+        objections.forEach(objection -> mistakes.addAll(mistakes(objection, review.set())));
         json.putArray("violations").addAll(MistakeJson.violations(mistakes, number -> operation(review.set(), number)));
         json.set("conflicts", conflicts(review.conflicts()));
         return json.put("valid", mistakes.isEmpty());
+    }
+
+    private static List<Mistake> mistakes(Objection objection, ChangeSet set) {
+        if (!(objection instanceof Objection.Denial(var _, FailureException refusal))) {
+            return List.of();
+        }
+        return switch (refusal) {
+            case MistakesException all -> all.mistakes();
+            case TargetLockedException locked
+            when set.targets().contains(locked.target()) -> List.of(new Mistake(0, locked.target(), locked.failure()));
+            default -> {
+                TargetId target =
+                        refusal.failure() instanceof Failure.FailedPrecondition(var _, var places) && !places.isEmpty()
+                                ? places.getFirst().target()
+                                : set.targets().getFirst();
+                yield List.of(new Mistake(0, target, refusal.failure()));
+            }
+        };
     }
 
     static @Nullable Operation operation(ChangeSet set, int number) {

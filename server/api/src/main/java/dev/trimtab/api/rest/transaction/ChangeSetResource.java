@@ -13,6 +13,7 @@ import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.core.approval.Approvals;
+import dev.trimtab.core.approval.Referral;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -20,6 +21,7 @@ import dev.trimtab.core.changeset.ConflictsException;
 import dev.trimtab.core.changeset.Review;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import io.javalin.http.Context;
@@ -123,14 +125,14 @@ public final class ChangeSetResource {
     public void review(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         Review review = sets.review(principal, id(ctx));
-        ObjectNode body = ChangeSetJson.review(review);
+        List<Objection> objections = review.mistakes().isEmpty() ? sets.objections(principal, review.set()) : List.of();
+        ObjectNode body = ChangeSetJson.review(review, objections);
         if (review.mistakes().isEmpty()) {
             changes.addEffects(principal, review.preview(), body);
             changes.addPreviews(principal, review.preview().changes(), false, body);
-            Map<String, Set<String>> needs = approvals.needs(principal, review.set());
-            if (!needs.isEmpty()) {
-                body.set("approvalRules", ApprovalResource.rules(needs));
-            }
+            Changes.addObjections(objections, body);
+            Referral.among(objections)
+                    .ifPresent(needs -> body.set("approvalRules", ApprovalResource.rules(needs.rules())));
         }
         answer(ctx, body);
     }

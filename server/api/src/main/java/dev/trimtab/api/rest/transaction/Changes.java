@@ -14,6 +14,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
@@ -171,6 +172,7 @@ public final class Changes {
         ObjectNode body = body(result, targets);
         if (options.dryRun()) {
             addPreviews(principal, result.targets(), result.isUndo(), body);
+            addObjections(result.objections(), body);
         } else {
             pendingCommit(principal, result, options.confirmation())
                     .ifPresent(commit -> body.set("pending-commit", PendingCommitResource.json(commit)));
@@ -188,6 +190,15 @@ public final class Changes {
                                 ? commit.transaction() == result.index()
                                 : commit.id().equals(wanted.id()))
                         .findFirst();
+    }
+
+    /** Adds why a change would not be committed as it is. */
+    public static void addObjections(List<Objection> objections, ObjectNode body) {
+        objections.forEach(one -> body.withArrayProperty("objections")
+                .addObject()
+                .put("check", one.check().word())
+                .put("outcome", one instanceof Objection.Denial ? "deny" : "divert")
+                .put("detail", one.message()));
     }
 
     /** Adds what the adapters would do for changes that are not committed, if they tell. */

@@ -10,7 +10,7 @@ import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.feature.gitops.authority.Authorities;
@@ -60,8 +60,8 @@ public final class GitOpsFeature implements Feature {
     }
 
     @Override
-    public List<WriteCheck> checks() {
-        return List.of(gitOps.check());
+    public List<AdmissionCheck> checks() {
+        return gitOps.checks();
     }
 
     @Override

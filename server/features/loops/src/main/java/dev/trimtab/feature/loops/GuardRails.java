@@ -1,14 +1,18 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Control;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
@@ -30,50 +34,99 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Keeps each loop's changes inside its rules, and holds a loop off the leaves that others change. Thread-safe. See ADR 62. */
-final class GuardRails implements WriteCheck {
-    /** A hold that is younger is not written again, so that many writers of one leaf do not contend for its record. */
+final class GuardRails implements AdmissionCheck {
+    /** A hold that is younger is not written again, so that many writes of one leaf cost few records. */
     private static final Duration HOLD_PRECISION = Duration.ofSeconds(1);
 
+    /** How long a commit of a loop may wait for its confirmation, and so keep people out. */
+    private static final Duration LOCK_MAX = Duration.ofMinutes(10);
+
     private final SystemSection<SortedMap<String, Loop>> section;
-    private final RecordStore store;
+    private final MarkStore marks;
     private final Targets targets;
     private final ChangeSets changeSets;
     private final Refusals refusals;
 
-    /** Ends the build of a change that is to become a change set. That writes to the store, so it is left to the caller's thread. */
-    private static final class ProposalWanted extends FailureException {
-        private final transient List<Operation> operations;
+    /** Diverts the change of a loop that only proposes to its reviewers. */
+    private record ToReviewers(ChangeSets changeSets, Loop loop, List<LeafChange> changes) implements Diversion {
+        @Override
+        public String describe() {
+            return "loop " + loop.name() + " only proposes, so the change waits for a reviewer";
+        }
 
-        ProposalWanted(List<LeafChange> changes) {
-            super(new Failure.FailedPrecondition("the loop only proposes"));
-            this.operations = changes.stream().map(LeafChange::operation).toList();
+        @Override
+        public FailureException carryOut(Command command) {
+            ChangeSet set = changeSets.propose(
+                    command.principal(),
+                    command.comment(),
+                    changes.stream().map(LeafChange::operation).toList());
+            return new Failure.Proposed(loop.name(), set.id()).asException();
         }
     }
 
     GuardRails(
             SystemSection<SortedMap<String, Loop>> section,
-            RecordStore store,
+            MarkStore marks,
             Targets targets,
             ChangeSets changeSets,
             Refusals refusals) {
         this.section = section;
-        this.store = store;
+        this.marks = marks;
         this.targets = targets;
         this.changeSets = changeSets;
         this.refusals = refusals;
     }
 
     @Override
-    public List<RecordChange> check(Write write) {
+    public Check place() {
+        return Check.GUARD_RAILS;
+    }
+
+    /** A loop decides only on its own commits, and on nothing while it is paused. */
+    @Override
+    public void check(Control control) {
+        Loop loop = section.in(targets).get(control.principal().subject());
+        if (loop == null) {
+            return;
+        }
+        requireNotPaused(loop);
+        if (!control.author().equals(loop.name())) {
+            throw loop.refusal("not-owned", "", "it may not " + control.kind().verb() + " a commit of somebody else");
+        }
+        requireShortLock(loop, control.duration());
+    }
+
+    private static void requireNotPaused(Loop loop) {
+        if (loop.mode() == Loop.Mode.PAUSED) {
+            throw loop.refusal("paused", "", "it is paused");
+        }
+    }
+
+    private static void requireShortLock(Loop loop, Duration duration) {
+        if (duration.compareTo(LOCK_MAX) > 0) {
+            throw loop.refusal("lock", "", "it may lock a target for " + LOCK_MAX.toMinutes() + " minutes at most");
+        }
+    }
+
+    /** A confirmed commit locks every target that it names. */
+    private static void checkLock(Loop loop, Write write, Confirmation confirmation) {
+        requireNotPaused(loop);
+        if (!write.parts().keySet().containsAll(write.named())) {
+            throw loop.refusal("lock", "", "it may not lock a target in which it changes nothing");
+        }
+        requireShortLock(loop, confirmation.within());
+    }
+
+    @Override
+    public Verdict check(Write write) {
         Map<String, Loop> loops = section.in(write.system());
         Loop own = loops.get(write.command().principal().subject());
         if (own != null) {
-            return write.parts().isEmpty() ? List.of() : ofLoop(own, write);
+            Optional.ofNullable(write.command().confirmation()).ifPresent(wanted -> checkLock(own, write, wanted));
+            return write.parts().isEmpty() ? Verdict.ALLOW : ofLoop(own, write);
         }
-        Candidate.Part system = write.parts().get(TargetId.SYSTEM);
-        if (system != null) {
-            LoopValidation.check(
-                    loops, section.in(system.tip().getRootNode().dataAfter()), target -> write.model(target, targets));
+        if (write.command().dryRun()) {
+            return Verdict.ALLOW;
         }
         List<RecordChange> holds = new ArrayList<>();
         for (Loop loop : loops.values()) {
@@ -83,7 +136,7 @@ final class GuardRails implements WriteCheck {
                 }
             });
         }
-        return holds;
+        return new Verdict.Allow(holds);
     }
 
     /** To commit the loop's own proposal is to agree with it. */
@@ -96,18 +149,17 @@ final class GuardRails implements WriteCheck {
         if (places.isEmpty() || loop.hold().isZero() || ChangeSets.commitsProposal(write.command(), loop.name())) {
             return Optional.empty();
         }
-        Marks holds = Marks.holds(store, loop, part.tree().target());
+        Marks holds = marks.holds(loop, part.tree().target());
         places.removeIf(place ->
                 holds.covering(place, write.time().minus(HOLD_PRECISION)).isPresent());
         return places.isEmpty()
                 ? Optional.empty()
-                : Optional.of(holds.with(places, write.command().principal().subject(), write.time(), loop.hold()));
+                : Optional.of(
+                        marks.add(holds, places, write.command().principal().subject(), write.time(), loop.hold()));
     }
 
-    private List<RecordChange> ofLoop(Loop loop, Write write) {
-        if (loop.mode() == Loop.Mode.PAUSED) {
-            throw loop.refusal("paused", "", "it is paused");
-        }
+    private Verdict ofLoop(Loop loop, Write write) {
+        requireNotPaused(loop);
         List<LeafChange> all = new ArrayList<>();
         List<RecordChange> records = new ArrayList<>();
         write.parts().forEach((target, part) -> {
@@ -115,10 +167,9 @@ final class GuardRails implements WriteCheck {
             all.addAll(changes);
             check(loop, target, changes, write).ifPresent(records::add);
         });
-        if (loop.mode() == Loop.Mode.PROPOSE && !write.command().dryRun()) {
-            throw new ProposalWanted(all);
-        }
-        return records;
+        return loop.mode() == Loop.Mode.PROPOSE
+                ? new Verdict.Divert(new ToReviewers(changeSets, loop, all))
+                : new Verdict.Allow(records);
     }
 
     private static List<LeafChange> owned(Loop loop, Candidate.Part part) {
@@ -146,8 +197,8 @@ final class GuardRails implements WriteCheck {
     private Optional<RecordChange> check(Loop loop, TargetId target, List<LeafChange> changes, Write write) {
         // First the tree, then the holds: a change that the tree shows has its hold in the store.
         TargetSnapshot committed = targets.require(target).snapshot();
-        Marks holds = Marks.holds(store, loop, target);
-        Marks writes = Marks.writes(store, loop, target);
+        Marks holds = marks.holds(loop, target);
+        Marks writes = marks.writes(loop, target);
         Instant now = write.time();
         Set<Path> timed = new HashSet<>();
         for (LeafChange change : changes) {
@@ -177,7 +228,7 @@ final class GuardRails implements WriteCheck {
         }
         return timed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(writes.with(timed, loop.name(), now, loop.longestInterval()));
+                : Optional.of(marks.add(writes, timed, loop.name(), now, loop.longestInterval()));
     }
 
     private static Instant until(Marks.Mark mark, Duration wait) {
@@ -185,14 +236,9 @@ final class GuardRails implements WriteCheck {
     }
 
     @Override
-    public FailureException refused(Command command, FailureException refusal) {
-        if (refusal instanceof ProposalWanted wanted) {
-            ChangeSet set = changeSets.propose(command.principal(), command.comment(), wanted.operations);
-            return new Failure.Proposed(command.principal().subject(), set.id()).asException();
-        }
-        if (refusal.failure() instanceof Failure.GuardRail rail && !command.dryRun()) {
+    public void denied(Failure failure) {
+        if (failure instanceof Failure.GuardRail rail) {
             refusals.add(rail);
         }
-        return refusal;
     }
 }

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.read.LeafPattern;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
@@ -27,7 +27,7 @@ final class LoopValidation {
     }
 
     /** Looks only at loops whose targets, rules or conditions have changed, so that a loop can always be paused. */
-    static void check(
+    static Verdict check(
             Map<String, Loop> before, Map<String, Loop> after, Function<TargetId, Optional<LoadedModel>> models) {
         var validation = new LoopValidation(models);
         for (Loop loop : after.values()) {
@@ -40,9 +40,7 @@ final class LoopValidation {
                 loop.stops().forEach(stop -> validation.check(loop, stop));
             }
         }
-        if (!validation.violations.isEmpty()) {
-            throw new Failure.Invalid(TargetId.SYSTEM, validation.violations).asException();
-        }
+        return Verdict.ofSettings(validation.violations);
     }
 
     private void check(Loop loop, Rule rule, Collection<Loop> all) {

@@ -1,10 +1,10 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.controller.Controller;
@@ -32,6 +32,7 @@ public final class Loops {
 
     private final SystemSection<SortedMap<String, Loop>> section;
     private final RecordStore store;
+    private final MarkStore marks;
     private final Targets targets;
     private final Authorizer authorizer;
     private final ChangeSets changeSets;
@@ -45,6 +46,7 @@ public final class Loops {
             RecordStore store, Targets targets, Authorizer authorizer, ChangeSets changeSets, InstantSource clock) {
         this.section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "loops", Loop::parseAll);
         this.store = store;
+        this.marks = new MarkStore(store);
         this.targets = targets;
         this.authorizer = authorizer;
         this.changeSets = changeSets;
@@ -53,18 +55,18 @@ public final class Loops {
     }
 
     /** Puts the guard rails in force, and lets reviewers at the proposals. Called once, before any request. */
-    WriteCheck guard() {
+    List<AdmissionCheck> guard() {
         changeSets.shareProposals(principal -> all().stream()
                 .filter(loop -> loop.isReviewedBy(principal))
                 .map(Loop::name)
                 .toList());
-        return new GuardRails(section, store, targets, changeSets, refusals);
+        return List.of(new LoopSettings(section), new GuardRails(section, marks, targets, changeSets, refusals));
     }
 
     /** Removes what is kept of loops that are gone. */
     public Controller cleaner() {
         return Periodic.onLeader("loops", CLEANING, () -> {
-            Marks.removeUnused(store, () -> section.in(targets));
+            marks.removeUnused(() -> section.in(targets), clock.instant());
             refusals.keepOnly(section.in(targets).keySet());
         });
     }
@@ -101,7 +103,7 @@ public final class Loops {
         List<Hold> holds = new ArrayList<>();
         for (TargetId target : new TreeSet<>(loop.targets())) {
             PolicyDecision reader = authorizer.decide(principal, Action.READ, target);
-            Marks.holds(store, loop, target).after(clock.instant().minus(loop.hold())).stream()
+            marks.holds(loop, target).after(clock.instant().minus(loop.hold())).stream()
                     .filter(mark -> reader.access(mark.path()) != PolicyDecision.Access.NONE)
                     .forEach(mark -> holds.add(
                             new Hold(target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
@@ -118,7 +120,7 @@ public final class Loops {
             throw new Failure.Denied(principal.subject() + " may not release loop " + loop.name()).asException();
         }
         List<RecordChange> removals = loop.targets().stream()
-                .flatMap(target -> Marks.holds(store, loop, target).removal().stream())
+                .flatMap(target -> marks.holds(loop, target).removal().stream())
                 .toList();
         if (!removals.isEmpty() && !store.change(removals)) {
             throw new Failure.FailedPrecondition(

@@ -6,7 +6,7 @@ import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.controller.Controller;
 import java.util.List;
 
@@ -23,8 +23,8 @@ public final class LoopsFeature implements Feature {
     }
 
     @Override
-    public List<WriteCheck> checks() {
-        return List.of(loops.guard());
+    public List<AdmissionCheck> checks() {
+        return loops.guard();
     }
 
     @Override

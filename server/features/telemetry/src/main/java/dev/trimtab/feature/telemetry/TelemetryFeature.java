@@ -7,8 +7,8 @@ import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.feature.telemetry.dial.Dials;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class TelemetryFeature implements Feature {
     }
 
     @Override
-    public List<WriteCheck> checks() {
+    public List<AdmissionCheck> checks() {
         return List.of(dials.check(platform.models()));
     }
 

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.feature.gitops.settings.LatchPolicy;
 import dev.trimtab.feature.gitops.settings.Owner;
 import dev.trimtab.feature.gitops.settings.Place;
@@ -12,15 +14,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Who owns each node of one target. Immutable. */
 public final class Authority {
-    /** The {@link Principal#method} of whoever applies commits. */
-    public static final String OF_GIT = "git";
-    /** The {@link Principal#method} of the dry run of a plan, which shows the difference whoever owns it. */
-    public static final String OF_PLAN = "plan";
 
     private final @Nullable RepositorySettings repository;
     private final List<Rule> rules = new ArrayList<>();
@@ -61,6 +60,11 @@ public final class Authority {
         boolean isFollowed = repository != null && repository.follow() != null;
         rules.add(new Rule("", new Place(Path.ROOT), isFollowed ? Owner.GIT : Owner.TRIMTAB, isFollowed, null));
         rules.sort(Comparator.comparing(Rule::place, Place.BY_WEIGHT));
+    }
+
+    /** Who applies commits and latches values. */
+    public static Principal git(String subject, Set<String> groups) {
+        return new Principal(subject, groups, "git").as(Source.GIT);
     }
 
     public Optional<RepositorySettings> repository() {

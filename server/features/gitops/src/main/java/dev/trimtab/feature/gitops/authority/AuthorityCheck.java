@@ -1,16 +1,16 @@
 package dev.trimtab.feature.gitops.authority;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Guesses;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.Guesses;
-import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.Mistake;
-import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.Canonicalization;
+import dev.trimtab.core.command.Diversion;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Annotations;
@@ -25,7 +25,6 @@ import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,13 +32,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** Refuses writes to what Git owns, or has them proposed. It also refuses settings of repositories that cannot work. */
-public final class AuthorityCheck implements WriteCheck {
+/** Refuses writes to what Git owns, or has them proposed.  */
+public final class AuthorityCheck implements AdmissionCheck {
     private static final int PLACES_MAX = 100;
 
     private final Authorities authorities;
-    private final Targets targets;
+
     private final Authorizer authorizer;
     private final Proposer proposer;
 
@@ -50,30 +50,49 @@ public final class AuthorityCheck implements WriteCheck {
         String propose(RepositorySettings repository, Command command);
     }
 
-    /** The refusal of a command that is to be proposed, on the caller's thread. */
-    private static final class ToProposeException extends FailureException {
-        private static final long serialVersionUID = 1;
-        private final transient RepositorySettings repository;
+    /** Diverts a change to a branch of the repository. */
+    private record ToBranch(
+            Proposer proposer,
+            RepositorySettings repository,
+            String what,
+            List<Failure.FailedPrecondition.Place> places)
+            implements Diversion {
+        @Override
+        public String describe() {
+            return what + ", so the change goes to a new branch of " + repository.url();
+        }
 
-        ToProposeException(Failure failure, RepositorySettings repository) {
-            super(failure);
-            this.repository = repository;
+        @Override
+        public FailureException carryOut(Command command) {
+            String outcome;
+            try {
+                outcome = "it is proposed on the branch " + proposer.propose(repository, command) + " of "
+                        + repository.url();
+            } catch (FailureException e) {
+                outcome = "it could not be proposed: " + e.failure().message();
+            }
+            return new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places)
+                    .asException();
         }
     }
 
-    public AuthorityCheck(Authorities authorities, Targets targets, Authorizer authorizer, Proposer proposer) {
+    public AuthorityCheck(Authorities authorities, Authorizer authorizer, Proposer proposer) {
         this.authorities = authorities;
-        this.targets = targets;
+
         this.authorizer = authorizer;
         this.proposer = proposer;
     }
 
     @Override
-    public List<RecordChange> check(Write write) {
-        checkSettings(write);
+    public Check place() {
+        return Check.OWNERSHIP;
+    }
+
+    @Override
+    public Verdict check(Write write) {
         Repositories repositories = authorities.repositories(write.system());
-        if (repositories.all().isEmpty() || isExempt(write.command())) {
-            return List.of();
+        if (repositories.all().isEmpty()) {
+            return Verdict.ALLOW;
         }
         List<Failure.FailedPrecondition.Place> locked = new ArrayList<>();
         Set<Optional<RepositorySettings>> proposable = new HashSet<>();
@@ -94,67 +113,68 @@ public final class AuthorityCheck implements WriteCheck {
                                         .allMatch(path -> authority.at(path).acceptsCommits())));
             }
         }
-        if (!locked.isEmpty()) {
-            refuse(
-                    write,
-                    locked,
-                    repositories,
-                    proposable.size() == 1 ? proposable.iterator().next() : Optional.empty());
-        }
-        return List.of();
+        return locked.isEmpty()
+                ? Verdict.ALLOW
+                : refuse(
+                        write,
+                        locked,
+                        repositories,
+                        proposable.size() == 1 ? proposable.iterator().next() : Optional.empty());
     }
 
-    private static boolean isExempt(Command command) {
-        String method = command.principal().method();
-        return method.equals(Authority.OF_GIT)
-                || (command.dryRun() && method.equals(Authority.OF_PLAN))
-                || Canonicalization.isBy(command.principal());
-    }
-
-    private void refuse(
+    private Verdict refuse(
             Write write,
             List<Failure.FailedPrecondition.Place> locked,
             Repositories repositories,
             Optional<RepositorySettings> proposeTo) {
-        if (proposeTo.isPresent() && write.command().dryRun()) {
-            return;
-        }
+
         Failure.FailedPrecondition.Place first = locked.getFirst();
         RepositorySettings repository = repositories.of(first.target()).orElseThrow();
         String what = "Git owns " + first.path() + " of target " + first.target();
         if (proposeTo.isPresent()) {
-            throw new ToProposeException(new Failure.FailedPrecondition(what, locked), repository);
+            return new Verdict.Divert(new ToBranch(proposer, repository, what, locked));
         }
         String file = repository.file(
                 first.target(),
-                Layout.file(write.model(first.target(), targets).orElseThrow().root(), first.path()));
+                Layout.file(write.model(first.target()).orElseThrow().root(), first.path()));
         boolean proposes = Objects.requireNonNull(repository.follow()).proposes();
-        throw new Failure.FailedPrecondition(
+        return new Verdict.Deny(new Failure.FailedPrecondition(
                         what + ": change " + file + " on the branch " + repository.branch() + " of " + repository.url()
                                 + (proposes ? ", or send the part that Git owns by itself to have it proposed" : ""),
                         locked)
-                .asException();
+                .asException());
     }
 
     @Override
-    public FailureException refused(Command command, FailureException refusal) {
-        if (!(refusal instanceof ToProposeException wanted
-                && refusal.failure() instanceof Failure.FailedPrecondition(String what, var places))) {
-            return refusal;
+    public List<RulePaths> rules(@Nullable NormalizedNode system) {
+        Repositories all = authorities.repositories(system);
+        List<RulePaths> rules = new ArrayList<>();
+        for (RepositorySettings repository : all.all()) {
+            repository
+                    .rules()
+                    .forEach(rule -> rules.add(
+                            paths(all, repository, "authority rule " + rule.name(), rule.targets(), rule.place())));
+            repository
+                    .latches()
+                    .forEach(policy -> rules.add(
+                            paths(all, repository, "latch " + policy.name(), policy.targets(), policy.place())));
         }
-        String outcome;
-        try {
-            outcome = "it is proposed on the branch " + proposer.propose(wanted.repository, command) + " of "
-                    + wanted.repository.url();
-        } catch (FailureException e) {
-            outcome = "it could not be proposed: " + e.failure().message();
-        }
-        return new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places).asException();
+        return rules;
+    }
+
+    private static RulePaths paths(
+            Repositories all, RepositorySettings repository, String name, Set<String> targets, Place place) {
+        return new RulePaths(
+                name + " of repository " + repository.name(),
+                Repositories.entry(repository.name()),
+                Set.of(place.path()),
+                (target, _) -> all.of(target).equals(Optional.of(repository))
+                        && (targets.isEmpty() || targets.contains(target.value())));
     }
 
     /** The topmost changed nodes of each owner. */
     private List<Path> places(Write write, TargetId target, Authority authority) {
-        LoadedModel model = write.model(target, targets).orElse(null);
+        LoadedModel model = write.model(target).orElse(null);
         if (model == null) {
             return List.of();
         }
@@ -187,19 +207,5 @@ public final class AuthorityCheck implements WriteCheck {
 
     private static @Nullable JsonNode normal(SchemaNode schema, @Nullable String json) {
         return json == null ? null : Values.normal(schema, Values.parse(json));
-    }
-
-    private void checkSettings(Write write) {
-        Candidate.Part system = write.parts().get(TargetId.SYSTEM);
-        if (system != null
-                && system.edits().stream().anyMatch(edit -> new Place(Repositories.PATH).touches(edit.path()))) {
-            List<Violation> violations = authorities
-                    .repositories(system.tip().getRootNode().dataAfter())
-                    .violations(target -> write.model(target, targets));
-            if (!violations.isEmpty()) {
-                throw new MistakesException(
-                        List.of(new Mistake(0, TargetId.SYSTEM, new Failure.Invalid(TargetId.SYSTEM, violations))));
-            }
-        }
     }
 }

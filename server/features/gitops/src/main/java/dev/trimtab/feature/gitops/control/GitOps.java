@@ -1,11 +1,11 @@
 package dev.trimtab.feature.gitops.control;
 
 import dev.trimtab.api.policy.RestoredBindings;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervised;
@@ -17,9 +17,12 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.feature.gitops.authority.Authorities;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.authority.AuthorityCheck;
 import dev.trimtab.feature.gitops.authority.Overrides;
+import dev.trimtab.feature.gitops.authority.RepositoryValidation;
+import dev.trimtab.feature.gitops.authority.StopRecords;
 import dev.trimtab.feature.gitops.latch.Observer;
 import dev.trimtab.feature.gitops.plan.Exporter;
 import dev.trimtab.feature.gitops.plan.Planner;
@@ -80,13 +83,16 @@ public final class GitOps implements Ownership, AutoCloseable {
                 services.keys());
     }
 
-    /** With it, no edge can change what Git owns. */
-    public WriteCheck check() {
-        return new AuthorityCheck(
-                services.authorities(),
-                services.targets(),
-                authorizer,
-                (repository, command) -> controller(repository.name()).propose(command));
+    /** With them, no edge can change what Git owns. */
+    public List<AdmissionCheck> checks() {
+        Authorities authorities = services.authorities();
+        return List.of(
+                new RepositoryValidation(authorities),
+                new AuthorityCheck(
+                        authorities,
+                        authorizer,
+                        (repository, command) -> controller(repository.name()).propose(command)),
+                new StopRecords(authorities));
     }
 
     /** Starts and stops the controllers of the repositories; none runs before it is asked for. */
@@ -108,8 +114,7 @@ public final class GitOps implements Ownership, AutoCloseable {
             }
         }
         RepositoryController.forgetAllBut(
-                services,
-                wanted.all().stream().map(RepositorySettings::name).collect(Collectors.toSet()));
+                services, wanted.all().stream().map(RepositorySettings::name).collect(Collectors.toSet()));
         for (RepositorySettings settings : wanted.all()) {
             if (!running.containsKey(settings.name())) {
                 var controller = new RepositoryController(services, settings);

@@ -1,12 +1,14 @@
 package dev.trimtab.feature.gitops.plan;
 
-import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetChange;
@@ -187,14 +189,25 @@ public record Planner(
         }
     }
 
-    /** What a plan would change, as a dry run tells it to its maker. */
+    /**
+     * What a plan would change, as a dry run tells it to its maker. That Git owns the values, or that a target is locked now, is an objection and no
+     * refusal: a plan is made for a merge request too.
+     */
     public CommitResult dryRun(Principal principal, Plan plan) {
         if (plan.operations().isEmpty()) {
             return new CommitResult(0, Instant.EPOCH, Map.of());
         }
-        var planning = new Principal(principal.subject(), principal.groups(), Authority.OF_PLAN, principal.origin());
         try {
-            return transactions.commit(new Command(planning, plan.operations(), "", "", plan.revisions(), true));
+            CommitResult result =
+                    transactions.tryOut(new Command(principal, plan.operations(), "", "", plan.revisions(), true));
+            for (Objection objection : result.objections()) {
+                if (objection instanceof Objection.Denial(Check check, FailureException refusal)
+                        && check != Check.OWNERSHIP
+                        && check != Check.LOCK) {
+                    throw refusal;
+                }
+            }
+            return result;
         } catch (MistakesException e) {
             throw refusal(plan, e);
         }

@@ -94,7 +94,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
 
     private Result restore(
             Principal principal, Request request, SealingKeys keys, Checkout given, RecoveredFiles files) {
-        var restorer = new Principal(principal.subject(), principal.groups(), Authority.OF_GIT, principal.origin());
+        var restorer = Authority.git(principal.subject(), principal.groups()).from(principal.origin());
         SortedMap<TargetId, TargetSnapshot> targets = afterSystem(restorer, planner.with(keys), given);
         TargetSnapshot system = Objects.requireNonNull(targets.remove(TargetId.SYSTEM));
         Repositories repositories = services.authorities().repositories(system.root());

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The file {@value #FILE}: the last healthy wave of each rollout that is under way. Thread-safe. */
 public record RolloutProgress(Supplier<UnfinishedWork> work) {
     static final String FILE = "rollouts.yaml";
-    private static final Principal SERVER =
-            new Principal(Follower.AUTHOR + "latching", Set.of(Account.ADMINISTRATOR), Authority.OF_GIT);
+    private static final Principal SERVER = Authority.git(Follower.AUTHOR + "latching", Set.of(Account.ADMINISTRATOR));
 
     /**
      * Its text for some targets; empty if no rollout is under way.

@@ -1,39 +1,74 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.WriteCheck;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.read.LeafPattern;
-import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Refuses a new or changed dial or scrape that no version of its model could ever give a value. */
-record BindingCheck(SystemSection<Bindings> section, Models models) implements WriteCheck {
+record BindingCheck(SystemSection<Bindings> section, Models models) implements AdmissionCheck {
     @Override
-    public List<RecordChange> check(WriteCheck.Write write) {
-        Candidate.Part system = write.parts().get(TargetId.SYSTEM);
-        if (system == null) {
-            return List.of();
+    public Check place() {
+        return Check.SETTINGS;
+    }
+
+    /** The dials of a model count as one rule, since each version may need dials of its own. */
+    @Override
+    public List<RulePaths> rules(@Nullable NormalizedNode system) {
+        Bindings all = section.in(system);
+        Map<String, Set<Path>> dials = new TreeMap<>();
+        all.dials().forEach(dial -> add(dial.leaf(), dial.setting(), dials));
+        Map<String, Set<Path>> scrapes = new TreeMap<>();
+        all.scrapes().forEach(scrape -> add(scrape.leaf(), null, scrapes));
+        return Stream.concat(rules("dial", dials), rules("scrape", scrapes)).toList();
+    }
+
+    private static void add(LabelledLeaf leaf, @Nullable LeafPattern setting, Map<String, Set<Path>> byModel) {
+        Stream.of(Stream.of(leaf.leaves()), leaf.labels().values().stream(), Stream.ofNullable(setting))
+                .flatMap(some -> some)
+                .forEach(pattern -> byModel.computeIfAbsent(leaf.model(), _ -> new HashSet<>())
+                        .add(pattern.path()));
+    }
+
+    private static Stream<RulePaths> rules(String list, Map<String, Set<Path>> byModel) {
+        return byModel.entrySet().stream()
+                .map(one -> new RulePaths(
+                        "a " + list + " of model " + one.getKey(),
+                        Path.parse("/system/telemetry").child(list),
+                        one.getValue(),
+                        (_, model) -> model.name().equals(one.getKey())));
+    }
+
+    @Override
+    public Verdict check(Write write) {
+        if (!write.changesSystem()) {
+            return Verdict.ALLOW;
         }
         Bindings before = section.in(write.system());
-        Bindings after = section.in(system.tip().getRootNode().dataAfter());
+        Bindings after = section.in(write.systemAfter());
         List<Violation> violations = new ArrayList<>();
         after.dials().stream()
                 .filter(dial -> !before.dials().contains(dial))
@@ -43,10 +78,7 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements W
                 .filter(scrape -> !before.scrapes().contains(scrape))
                 .forEach(scrape -> problem(scrape.leaf(), leaf -> !leaf.isSecret(), "a leaf that is not secret", null)
                         .ifPresent(problem -> violations.add(violation("scrape", scrape.leaf(), problem))));
-        if (!violations.isEmpty()) {
-            throw new Failure.Invalid(TargetId.SYSTEM, violations).asException();
-        }
-        return List.of();
+        return Verdict.ofSettings(violations);
     }
 
     private Optional<String> problem(

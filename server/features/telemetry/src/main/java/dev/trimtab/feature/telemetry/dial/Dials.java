@@ -1,8 +1,8 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.candidate.WriteCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.read.VisibleTarget;
@@ -79,7 +79,7 @@ public final class Dials implements AutoCloseable {
     }
 
     /** Refuses dials and scrapes that do not fit their models. */
-    public WriteCheck check(Models models) {
+    public AdmissionCheck check(Models models) {
         return new BindingCheck(section, models);
     }
 

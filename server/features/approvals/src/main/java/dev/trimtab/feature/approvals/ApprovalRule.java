@@ -1,4 +1,4 @@
-package dev.trimtab.core.approval;
+package dev.trimtab.feature.approvals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,4 +1,4 @@
-package dev.trimtab.core.candidate;
+package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** What a writer cannot read counts as changed for a {@link WriteCheck}. Otherwise a write that passes would confirm a guess, and cost nothing. */
+/** What a writer cannot read counts as changed for a {@link AdmissionCheck}. Otherwise a write that passes would confirm a guess, and cost nothing. */
 public final class Guesses {
     private Guesses() {}
 

@@ -1,0 +1,122 @@
+package dev.trimtab.core.admission;
+
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Diversion;
+import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.RecordChangedException;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Runs the checks in the order that {@link Check} declares, whenever they were added. Thread-safe. */
+public final class AdmissionChain {
+    private final Targets targets;
+    private final Stops stops;
+    private volatile List<AdmissionCheck> checks = List.of();
+
+    /** @param records to commit with the change, if there is no objection */
+    public record Decision(List<RecordChange> records, List<Objection> objections) {}
+
+    /** Carries the objection to a command to its caller's thread, which calls {@link #answer}. */
+    public static final class NotAdmittedException extends FailureException {
+        private static final long serialVersionUID = 1;
+
+        private final transient Objection objection;
+
+        public NotAdmittedException(Objection objection) {
+            super(new Failure.FailedPrecondition(
+                    "the check " + objection.check().word() + " objects"));
+            this.objection = objection;
+        }
+    }
+
+    public AdmissionChain(Catalogs catalogs, Targets targets) {
+        this.targets = targets;
+        this.stops = new Stops(catalogs.authorizer());
+        add(new RulePathCheck(catalogs.models(), this::rules));
+    }
+
+    /** Every later command has to pass it. */
+    public synchronized void add(AdmissionCheck check) {
+        checks = Stream.concat(checks.stream(), Stream.of(check))
+                .sorted(Comparator.comparing(AdmissionCheck::place))
+                .toList();
+    }
+
+    private List<RulePaths> rules(@Nullable NormalizedNode system) {
+        return checks.stream().flatMap(check -> check.rules(system).stream()).toList();
+    }
+
+    /**
+     * Asks every check that the command's source is not exempt from.
+     *
+     * @param system the configuration of {@code system} that the candidate was built on
+     */
+    public Decision decide(Candidate candidate, @Nullable NormalizedNode system, Instant now) {
+        Source source = stops.isStop(candidate)
+                ? Source.STOP
+                : candidate.pending().command().source();
+        var write = new Write(candidate, source, system, now, targets);
+        List<RecordChange> records = new ArrayList<>(write.command().records());
+        List<Objection> objections = new ArrayList<>();
+        for (AdmissionCheck check : checks) {
+            switch (check.place().appliesTo(source) ? ask(check, write) : Verdict.ALLOW) {
+                case Verdict.Allow(List<RecordChange> more) -> records.addAll(more);
+                case Verdict.Deny(FailureException refusal) ->
+                    objections.add(new Objection.Denial(check.place(), refusal));
+                case Verdict.Divert(Diversion diversion) ->
+                    objections.add(new Objection.Diverted(check.place(), diversion));
+            }
+        }
+        return new Decision(records, objections);
+    }
+
+    private static Verdict ask(AdmissionCheck check, Write write) {
+        try {
+            return check.check(write);
+        } catch (RecordChangedException again) {
+            throw again;
+        } catch (FailureException refusal) {
+            return new Verdict.Deny(refusal);
+        }
+    }
+
+    /** Diverts a command, unless it is denied. Returns what its caller is told. */
+    public FailureException answer(Command command, NotAdmittedException stopped) {
+        return switch (stopped.objection) {
+            case Objection.Denial(Check place, FailureException refusal) -> {
+                checks.stream()
+                        .filter(check -> check.place() == place)
+                        .forEach(check -> check.denied(refusal.failure()));
+                yield refusal;
+            }
+            case Objection.Diverted(var _, Diversion diversion) -> diversion.carryOut(command);
+        };
+    }
+
+    /** Throws the first refusal of a command that changes no configuration. */
+    public void require(Control control) {
+        for (AdmissionCheck check : checks) {
+            try {
+                if (check.place().appliesTo(control.principal().source())) {
+                    check.check(control);
+                }
+            } catch (FailureException refusal) {
+                check.denied(refusal.failure());
+                throw refusal;
+            }
+        }
+    }
+}

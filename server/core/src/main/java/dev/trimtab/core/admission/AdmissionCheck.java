@@ -1,0 +1,33 @@
+package dev.trimtab.core.admission;
+
+import dev.trimtab.core.command.Check;
+import dev.trimtab.engine.failure.Failure;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** A rule on who may make which change. It sees what a valid command really changes, on every edge and in dry runs. Thread-safe. */
+public interface AdmissionCheck {
+    /** Its place in the chain, which also says who is exempt. A check does not ask that again. */
+    Check place();
+
+    /**
+     * Called on a builder's thread while other commands wait, so it must be quick. It may be called several times for one command, and
+     * changes nothing.
+     *
+     * @throws FailureException as a short way to deny; {@link RecordChangedException} to be asked again when the commands before it are
+     *     committed
+     */
+    Verdict check(Write write);
+
+    /** Refuses a command that changes no configuration by throwing a {@link FailureException}. */
+    default void check(Control control) {}
+
+    /** Its rules that name nodes of models, in a configuration of {@code system}; null for an empty one. */
+    default List<RulePaths> rules(@Nullable NormalizedNode system) {
+        return List.of();
+    }
+
+    /** Called on the caller's thread when its denial has refused a command that was no dry run. */
+    default void denied(Failure failure) {}
+}

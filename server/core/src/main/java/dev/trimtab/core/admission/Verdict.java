@@ -1,0 +1,31 @@
+package dev.trimtab.core.admission;
+
+import dev.trimtab.core.command.Diversion;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.List;
+
+/** What a check answers. */
+public sealed interface Verdict {
+    Verdict ALLOW = new Allow(List.of());
+
+    /** @param records to commit with the change. If one of them has changed meanwhile, the command is built and checked again. */
+    record Allow(List<RecordChange> records) implements Verdict {}
+
+    record Deny(FailureException refusal) implements Verdict {}
+
+    record Divert(Diversion diversion) implements Verdict {}
+
+    /** Denies a change of {@code system} that has violations, and allows one without. */
+    static Verdict ofSettings(List<Violation> violations) {
+        return violations.isEmpty()
+                ? ALLOW
+                : new Deny(new MistakesException(
+                        List.of(new Mistake(0, TargetId.SYSTEM, new Failure.Invalid(TargetId.SYSTEM, violations)))));
+    }
+}

@@ -1,0 +1,76 @@
+package dev.trimtab.feature.approvals;
+
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.approval.Approvals;
+import dev.trimtab.core.approval.Difference;
+import dev.trimtab.core.approval.Referral;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Finds the rules that a change falls under, and has it approved. */
+record ApprovalCheck(SystemSection<List<ApprovalRule>> section, Authorizer authorizer, Approvals approvals)
+        implements AdmissionCheck {
+    @Override
+    public Check place() {
+        return Check.APPROVAL;
+    }
+
+    @Override
+    public Verdict check(Write write) {
+        List<ApprovalRule> rules = section.in(write.system());
+        if (rules.isEmpty() || !isNear(write.named(), rules)) {
+            return Verdict.ALLOW;
+        }
+        Difference difference = Difference.of(write, authorizer);
+        SortedMap<String, Set<String>> needed = new TreeMap<>();
+        SortedSet<TargetId> concerned = new TreeSet<>();
+        for (TargetId target : difference.targets()) {
+            rules.stream().filter(rule -> isAt(difference, rule, target)).forEach(rule -> {
+                needed.put(rule.name(), rule.groups());
+                concerned.add(target);
+            });
+        }
+        return needed.isEmpty()
+                ? Verdict.ALLOW
+                : approvals.admit(
+                        write, new Referral(approvals, difference.sorted(write), needed, List.copyOf(concerned)));
+    }
+
+    private static boolean isNear(Set<TargetId> named, List<ApprovalRule> rules) {
+        return named.stream()
+                .anyMatch(target ->
+                        rules.stream().anyMatch(rule -> !rule.places(target).isEmpty()));
+    }
+
+    private static boolean isAt(Difference difference, ApprovalRule rule, TargetId target) {
+        TargetChange change = difference.changes().get(target);
+        return (change != null && rule.concerns(target, change))
+                || difference.guesses().getOrDefault(target, List.of()).stream()
+                        .anyMatch(path -> rule.concerns(target, path));
+    }
+
+    @Override
+    public List<RulePaths> rules(@Nullable NormalizedNode system) {
+        return section.in(system).stream()
+                .map(rule -> new RulePaths(
+                        "approval rule " + rule.name(),
+                        rule.entry(),
+                        Set.copyOf(rule.paths()),
+                        (target, _) -> !rule.places(target).isEmpty()))
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.trimtab.feature.approvals;
+
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.catalog.DenyCheck;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Whoever writes a rule believes that something is protected, so a new path must be in a model of its targets. */
+record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models) implements AdmissionCheck {
+    @Override
+    public Check place() {
+        return Check.SETTINGS;
+    }
+
+    @Override
+    public Verdict check(Write write) {
+        if (!write.changesSystem()) {
+            return Verdict.ALLOW;
+        }
+        List<ApprovalRule> before = section.in(write.system());
+        List<Violation> violations = new ArrayList<>();
+        for (ApprovalRule rule : section.in(write.systemAfter())) {
+            for (Path path : before.contains(rule) ? List.<Path>of() : rule.paths()) {
+                if (modelsOf(rule, write)
+                        .noneMatch(model -> DenyCheck.matches(model.root(), path.elements())
+                                .findAny()
+                                .isPresent())) {
+                    violations.add(new Violation(
+                            rule.entry().child("path"),
+                            "approval",
+                            path.toString(),
+                            "'" + path
+                                    + "' matches nothing in the models of the rule's targets; check its names and keys",
+                            "rule-without-effect"));
+                }
+            }
+        }
+        return Verdict.ofSettings(violations);
+    }
+
+    /** Every model, where the targets are not all known yet. */
+    private Stream<LoadedModel> modelsOf(ApprovalRule rule, Write write) {
+        List<Optional<LoadedModel>> named = rule.targets().stream()
+                .map(target -> write.model(new TargetId(target)))
+                .toList();
+        boolean isOpen = rule.isForAllTargets() || named.contains(Optional.<LoadedModel>empty());
+        return Stream.concat(
+                        named.stream().flatMap(Optional::stream),
+                        models.all().stream()
+                                .map(ServedModel::model)
+                                .filter(model -> isOpen && !model.id().equals(SystemModel.ID)))
+                .distinct();
+    }
+}
