@@ -1,18 +1,17 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.core.command.Operation;
-import java.util.TreeSet;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.files.Values;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.Preview;
-import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.HashMap;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Pushes change requests as branches, for somebody to merge. Thread-safe. */
@@ -57,11 +57,15 @@ final class ChangeBranches {
         Map<String, String> branches = remote.branches(PREFIX);
         requireRoom(branches, head, branch, ofAuthor, author);
         var checkout = new Checkout(remote, services.keys(), head);
-        edit(checkout, present, preview);
-        if (!checkout.commit(new Remote.Note(author, services.clock().instant(), comment(command, preview) + "\n"))) {
+        boolean changes = edit(checkout, present, preview);
+        var note = new Remote.Note(author, services.clock().instant(), comment(command, preview) + "\n");
+        boolean isCommitted = checkout.commit(note);
+        if (changes && !isCommitted) {
             throw new BackendRefusedException("the files have these values already");
         }
-        remote.replace(branch, branches.get(branch), checkout.commit());
+        // A write that changes nothing has values that its author cannot compare. A refusal would confirm them.
+        remote.replace(
+                branch, branches.get(branch), isCommitted ? checkout.commit() : remote.write(head, Map.of(), note));
         return branch;
     }
 
@@ -72,7 +76,8 @@ final class ChangeBranches {
                 .filter(one -> !(one instanceof Operation.Require))
                 .forEach(one -> places.add(Position.leaf(one.target(), one.path())));
         preview.changes()
-                .forEach((target, change) -> change.edits().forEach(edit -> places.add(Position.leaf(target, edit.path()))));
+                .forEach((target, change) ->
+                        change.edits().forEach(edit -> places.add(Position.leaf(target, edit.path()))));
         return places.toString();
     }
 
@@ -104,12 +109,15 @@ final class ChangeBranches {
                 who + " has " + max + " open branches " + prefix + "*, which is the most; merge or delete one first");
     }
 
-    private static void edit(Checkout checkout, Map<TargetId, TargetSnapshot> present, Preview preview) {
+    /** False if the configuration would stay as it is. */
+    private static boolean edit(Checkout checkout, Map<TargetId, TargetSnapshot> present, Preview preview) {
         var merge =
                 new Merge(place -> Values.same(place.base(), place.theirs()) ? Merge.Choice.OURS : Merge.Choice.THEIRS);
+        Set<Path> changed = new HashSet<>();
         preview.targets().forEach((target, after) -> {
             if (after.isEmpty()) {
                 checkout.remove(target);
+                changed.add(Path.ROOT);
                 return;
             }
             var live = LiveFiles.of(after.get());
@@ -126,7 +134,9 @@ final class ChangeBranches {
             TargetFiles files = checkout.files(target, live.root());
             files.requireNoLinks();
             tops.forEach(top -> checkout.merge(files, live, before, top, merge, false));
+            changed.addAll(tops);
         });
+        return !changed.isEmpty();
     }
 
     private static String comment(Command command, Preview preview) {
