@@ -1,8 +1,5 @@
 package dev.trimtab.adapter.git;
 
-import org.eclipse.jgit.revwalk.RevCommit;
-import java.util.stream.Collectors;
-import java.util.Map;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -20,10 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.eclipse.jgit.errors.CorruptObjectException;
 import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.errors.NotSupportedException;
@@ -38,6 +37,7 @@ import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.RefUpdate;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.lib.StoredConfig;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.FetchConnection;
 import org.eclipse.jgit.transport.RefSpec;
@@ -119,12 +119,13 @@ final class Branch implements AutoCloseable {
         return locked(repository -> {
             String refs = Constants.R_HEADS + prefix;
             try (var connection = Connection.open(repository, settings, access);
-                    FetchConnection fetch = connection.transport().openFetch(List.of(new RefSpec(refs + "*:" + refs + "*")))) {
+                    FetchConnection fetch =
+                            connection.transport().openFetch(List.of(new RefSpec(refs + "*:" + refs + "*")))) {
                 return fetch.getRefs().stream()
                         .filter(one -> one.getName().startsWith(refs))
                         .collect(Collectors.toMap(
                                 one -> one.getName().substring(Constants.R_HEADS.length()),
-                                one -> one.getObjectId().name()));
+                                one -> ObjectId.toString(one.getObjectId())));
             }
         });
     }
@@ -134,7 +135,8 @@ final class Branch implements AutoCloseable {
         return locked(repository -> {
             if (!repository.getObjectDatabase().has(commit)) {
                 try (var connection = Connection.open(repository, settings, access);
-                        FetchConnection fetch = connection.transport().openFetch(List.of(new RefSpec(Constants.R_HEADS + name)))) {
+                        FetchConnection fetch =
+                                connection.transport().openFetch(List.of(new RefSpec(Constants.R_HEADS + name)))) {
                     Ref remote = fetch.getRef(Constants.R_HEADS + name);
                     if (remote == null || !commit.equals(remote.getObjectId())) {
                         throw new BackendRefusedException("somebody has just changed the branch " + name);

@@ -303,10 +303,11 @@ public final class Remote implements AutoCloseable {
         if (present != null) {
             RevCommit tip = branch.fetchOther(other, id(present));
             if (!Commits.isOwn(tip)) {
-                throw new BackendRefusedException(
-                        "somebody has added to the branch " + other + ", which has the same places; merge or delete it first");
+                throw new BackendRefusedException("somebody has added to the branch " + other
+                        + ", which has the same places; merge or delete it first");
             }
-            if (branch.locked(repository -> repository.parseCommit(id(commit)).getTree().equals(tip.getTree()))) {
+            if (branch.locked(
+                    repository -> repository.parseCommit(id(commit)).getTree().equals(tip.getTree()))) {
                 return;
             }
         }

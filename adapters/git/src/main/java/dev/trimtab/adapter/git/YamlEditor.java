@@ -33,7 +33,7 @@ public final class YamlEditor {
 
     private final YamlLayout layout;
     /** The values of the anchors that are written so far. */
-    private final Map<YamlNode, JsonNode> anchors = new IdentityHashMap<>();
+    private final IdentityHashMap<YamlNode, JsonNode> anchors = new IdentityHashMap<>();
 
     /** What a model knows of a node and YAML does not say. By default nothing. */
     public interface Shape {
@@ -189,7 +189,7 @@ public final class YamlEditor {
             position = entry == null || shape.isOrdered() ? position : entry.start();
             items.add(new Item(entry, item, position));
         }
-        items.sort(Comparator.comparing(Item::position));
+        items.sort(Comparator.comparingInt(Item::position));
         List<Written> written = new ArrayList<>();
         for (Item item : items) {
             Entry entry = item.entry();

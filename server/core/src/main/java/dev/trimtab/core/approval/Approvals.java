@@ -1,6 +1,5 @@
 package dev.trimtab.core.approval;
 
-import java.util.function.Predicate;
 import com.google.common.base.Suppliers;
 import dev.trimtab.core.approval.ApprovalCheck.Needed;
 import dev.trimtab.core.approval.ApprovalRequest.Decision;
@@ -42,6 +41,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,7 +80,11 @@ public final class Approvals {
     public Approvals(Services services) {
         this.services = services;
         this.requests = new Requests(services.store(), services.changeSets(), services.clock());
-        this.check = new ApprovalCheck(ApprovalRule.section(services.targets()), services, requests, (command, needed) -> refusal(command, needed, false));
+        this.check = new ApprovalCheck(
+                ApprovalRule.section(services.targets()),
+                services,
+                requests,
+                (command, needed) -> refusal(command, needed, false));
         services.transactions().addCheck(check);
     }
 
@@ -209,8 +213,11 @@ public final class Approvals {
             return refusal(needed, known.get());
         }
         boolean isGit = author.method().equals(OF_GIT);
-        if (isGit && !isWhole && needed.targets.size() < needed.difference.targets().size()) {
-            return refusal(needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
+        if (isGit
+                && !isWhole
+                && needed.targets.size() < needed.difference.targets().size()) {
+            return refusal(
+                    needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
         }
         if (!isGit && !author.method().equals(OF_WORKFLOWS)) {
             return refusal(needed, way(author, needed), "", Duration.ZERO);

@@ -1,8 +1,8 @@
 package dev.trimtab.core.authz;
 
-import org.jspecify.annotations.Nullable;
 import dev.trimtab.model.TargetId;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who acts.
@@ -14,7 +14,11 @@ import java.util.Set;
  * @param referable the only targets to which it may add references; null for all that it may read
  */
 public record Principal(
-        String subject, Set<String> groups, String method, Origin origin, @Nullable Set<TargetId> referable) {
+        String subject,
+        Set<String> groups,
+        String method,
+        Origin origin,
+        @Nullable Set<TargetId> referable) {
     public Principal {
         groups = Set.copyOf(groups);
     }

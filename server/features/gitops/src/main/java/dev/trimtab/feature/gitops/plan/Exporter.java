@@ -7,7 +7,6 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Mask;
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.FileText;
 import dev.trimtab.feature.gitops.files.LiveFiles;

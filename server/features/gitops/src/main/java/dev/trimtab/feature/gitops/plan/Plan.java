@@ -1,7 +1,5 @@
 package dev.trimtab.feature.gitops.plan;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.Operation;
@@ -15,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The way from the configuration to that of some files.

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.plan;
 
-import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;

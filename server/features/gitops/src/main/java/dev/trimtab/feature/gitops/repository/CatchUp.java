@@ -3,14 +3,11 @@ package dev.trimtab.feature.gitops.repository;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,12 +35,7 @@ final class CatchUp {
         WAITS
     }
 
-    CatchUp(
-            Services services,
-            RepositorySettings repository,
-            Remote remote,
-            Position before,
-            Checkout head) {
+    CatchUp(Services services, RepositorySettings repository, Remote remote, Position before, Checkout head) {
         this.services = services;
         this.repository = repository;
         this.remote = remote;
@@ -198,7 +190,6 @@ final class CatchUp {
                 .map(one -> one.target() + (one.system().isEmpty() ? "" : ", " + one.system()) + ": " + one.text())
                 .collect(Collectors.joining("; "));
         String more = effects.size() > NAMED_MAX ? "; and " + (effects.size() - NAMED_MAX) + " more" : "";
-        leftOut.add(
-                target, reason + ". The effects: " + named + more);
+        leftOut.add(target, reason + ". The effects: " + named + more);
     }
 }

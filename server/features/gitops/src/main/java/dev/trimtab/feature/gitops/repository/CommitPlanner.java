@@ -1,13 +1,19 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.feature.gitops.plan.Planner;
-import dev.trimtab.feature.gitops.files.FileText;
-import com.google.common.collect.Maps;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
+import dev.trimtab.feature.gitops.files.FileText;
 import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
@@ -15,33 +21,13 @@ import dev.trimtab.feature.gitops.files.Operations;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.feature.gitops.plan.Plan;
+import dev.trimtab.feature.gitops.plan.Planner;
 import dev.trimtab.feature.gitops.settings.Owner;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Mistake;
-import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.command.Preview;
-import dev.trimtab.core.command.TargetLockedException;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.core.approval.ApprovalRequest;
-import dev.trimtab.core.approval.Approvals;
-import java.util.function.Predicate;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,11 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the operations that give the targets of a repository the files of one commit. For one use. */
 final class CommitPlanner {
@@ -155,7 +137,8 @@ final class CommitPlanner {
     void refused(Plan plan, List<Mistake> mistakes) {
         if (mistakes.stream().noneMatch(mistake -> mistake.failure() instanceof Failure.Conflict)
                 || ++conflicts >= CONFLICTS_MAX) {
-            leftOut.addRefused(plan, mistakes, Objects.requireNonNull(repository.follow()).role());
+            leftOut.addRefused(
+                    plan, mistakes, Objects.requireNonNull(repository.follow()).role());
         }
     }
 
@@ -165,7 +148,8 @@ final class CommitPlanner {
 
     private boolean migrates(TargetId target) {
         return changed.getOrDefault(target, Optional.empty())
-                .flatMap(after -> present(target).filter(now -> !now.model().id().equals(after.model().id())))
+                .flatMap(after -> present(target)
+                        .filter(now -> !now.model().id().equals(after.model().id())))
                 .isPresent();
     }
 
@@ -215,7 +199,8 @@ final class CommitPlanner {
                 && baseCommit.isEmpty()
                 && files.id(own) == null
                 && services.authorities().of(target).isLocked(Repositories.entry(repository.name()))) {
-            leftOut.add(target, "following would remove this repository: add its file " + own + ", as export writes it");
+            leftOut.add(
+                    target, "following would remove this repository: add its file " + own + ", as export writes it");
             return;
         }
         TargetFiles base = baseCommit.isEmpty() ? null : base(baseCommit).files(target, live.root());
@@ -268,7 +253,8 @@ final class CommitPlanner {
      *
      * @param aligns whether Git's other values count too, where it owns them
      */
-    private Merge.Choice choice(LiveFiles live, Authority authority, Merge.Place place, boolean isFirst, boolean aligns) {
+    private Merge.Choice choice(
+            LiveFiles live, Authority authority, Merge.Place place, boolean isFirst, boolean aligns) {
         Path path = place.path();
         if (authority.isLocked(path) && (aligns || !Values.same(place.base(), place.theirs()))) {
             return Merge.Choice.THEIRS;

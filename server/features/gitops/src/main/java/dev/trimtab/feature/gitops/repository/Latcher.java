@@ -1,7 +1,5 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.engine.failure.Failure;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
@@ -14,6 +12,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.document.Node;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -39,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,7 +142,10 @@ final class Latcher {
             }
         }
         leaves = found;
-        requests.keepForLatches(found.values().stream().map(leaf -> leaf.request).filter(id -> !id.isEmpty()).collect(Collectors.toSet()));
+        requests.keepForLatches(found.values().stream()
+                .map(leaf -> leaf.request)
+                .filter(id -> !id.isEmpty())
+                .collect(Collectors.toSet()));
         return found.values().stream().anyMatch(leaf -> leaf.due != null);
     }
 

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
+import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.store.ConfigStore;

@@ -5,7 +5,6 @@ import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * What the import of a commit would lead to. Locks and approvals do not stop a dry run.

@@ -101,7 +101,11 @@ public final class PlanResource {
                                 plan.notes().kept().stream().limit(LISTED_MAX).toList()));
         json.set("unseen", Problem.places(plan.notes().unseen()));
         json.put("uncomparedCount", plan.notes().uncompared().size())
-                .set("uncompared", Problem.places(plan.notes().uncompared().stream().limit(LISTED_MAX).toList()));
+                .set(
+                        "uncompared",
+                        Problem.places(plan.notes().uncompared().stream()
+                                .limit(LISTED_MAX)
+                                .toList()));
         ObjectNode revisions = json.put("digest", plan.digest()).putObject("revisions");
         plan.revisions().forEach((target, revision) -> revisions.put(target.value(), revision.value()));
         SessionResource.answer(ctx, json);

@@ -57,7 +57,7 @@ public record RepositorySettings(
                                 follow.path("role").asText(),
                                 List.copyOf(texts(follow.path("signing-key"))),
                                 follow.path("on-write").asText().equals("propose"),
-texts(follow.path("referred-target"))),
+                                texts(follow.path("referred-target"))),
                 json.has("write-back"),
                 json.path("authority")
                         .valueStream()
