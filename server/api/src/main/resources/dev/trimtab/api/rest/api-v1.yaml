@@ -2869,7 +2869,7 @@ components:
             required: [time, reason, rule, detail]
             properties:
               time: {type: string, format: date-time}
-              reason: {type: string, enum: [paused, not-owned, held, stopped, value, range, step, too-soon]}
+              reason: {type: string, enum: [paused, not-owned, held, stopped, value, range, step, too-soon, lock]}
               rule: {type: string}
               detail: {type: string}
     Accounting:
@@ -3121,6 +3121,7 @@ components:
         uncompared: {type: array, items: {type: object}, description: The first 100 places of the files that you may neither see nor write; the plan leaves them out.}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: As in the answer to a dry run.}
         previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: As in the answer to a dry run.}
+        objections: {type: array, items: {$ref: '#/components/schemas/ApiObjection'}, description: As in the answer to a dry run.}
         digest: {type: string}
         revisions: {type: object, additionalProperties: {type: integer, format: int64}}
     PlanToApply:
@@ -3481,7 +3482,8 @@ components:
         conflicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetConflict'}}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do that an undo cannot repair; left out where there is nothing.'}
         previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: 'What adapters would do, as in a dry run; left out where none tells.'}
-        valid: {type: boolean, description: Whether there are no violations.}
+        objections: {type: array, items: {$ref: '#/components/schemas/ApiObjection'}, description: As in the answer to a dry run.}
+        valid: {type: boolean, description: Whether there are no violations. What an admission check would refuse is one.}
     ChangeSetConflict:
       type: object
       required: [target, path]

@@ -101,6 +101,7 @@ public final class AuthorityCheck implements AdmissionCheck {
             var authority = new Authority(target, repositories, overrides);
             List<Path> places = authority.repository().isEmpty() ? List.of() : places(write, target, authority);
             places.stream()
+                    .distinct() // a wrong guess is a change too, and must look like a right one
                     .filter(authority::isLocked)
                     .limit(PLACES_MAX)
                     .forEach(path -> locked.add(new Failure.FailedPrecondition.Place(target, path)));
