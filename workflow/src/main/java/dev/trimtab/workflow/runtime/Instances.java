@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
-import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.StateFormat;
@@ -43,11 +43,15 @@ public final class Instances {
             + " MB of one workflow and " + (ALL_OPEN_BYTES_MAX >> 20) + " MB of all; end those that have failed first";
 
     private static final String INSTANCES = "workflows/instance/";
-    private static final String KEYS = "workflows/key/";
-    private static final String TIMES = "workflows/time/";
+
     private static final int KEY_CHARS_MAX = 300;
 
     private final ConfigStore store;
+    /** The id of the instance that has each key. */
+    private final Table<String> keys;
+    /** When each workflow is started next, and by which schedule. */
+    private final Table<String> times;
+
     private final ObjectMapper mapper = StateFormat.mapper();
     /** What was read, so that an instance that only waits is read once. */
     private final Map<String, Kept> read = new ConcurrentHashMap<>();
@@ -56,6 +60,8 @@ public final class Instances {
 
     public Instances(ConfigStore store) {
         this.store = store;
+        this.keys = new Table<>(store, "workflows/key/", Codec.TEXT);
+        this.times = new Table<>(store, "workflows/time/", Codec.TEXT);
     }
 
     /** An instance in its record. */
@@ -176,15 +182,14 @@ public final class Instances {
         List<RecordChange> changes = new ArrayList<>();
         changes.add(RecordChange.create(INSTANCES + instance.id(), value));
         if (!instance.key().isEmpty() && (instance.ended() == null || instance.keepsKey())) {
-            changes.add(RecordChange.create(
-                    key(instance.workflow(), instance.key()), instance.id().getBytes(StandardCharsets.UTF_8)));
+            changes.add(keys.creation(key(instance.workflow(), instance.key()), instance.id()));
         }
         return changes;
     }
 
     /** The record by which an instance keeps others from being started for an object; a long name is shortened. */
     static String key(String workflow, String object) {
-        return KEYS + workflow + "/"
+        return workflow + "/"
                 + (object.length() > KEY_CHARS_MAX
                         ? object.substring(0, KEY_CHARS_MAX - 64)
                                 + Hashing.sha256().hashString(object, StandardCharsets.UTF_8)
@@ -192,49 +197,36 @@ public final class Instances {
     }
 
     boolean isKept(String key) {
-        return store.find(key).isPresent();
+        return keys.find(key).isPresent();
     }
 
     /** The keys of a workflow for objects whose names begin with {@code prefix}. */
     List<String> keys(String workflow, String prefix) {
-        return store.records(KEYS + workflow + "/" + prefix).stream()
-                .map(StoredRecord::key)
-                .toList();
+        return keys.rows(workflow + "/" + prefix).stream().map(Table.Row::id).toList();
     }
 
     /** Removes a key; false if the instance that has it still runs. */
     boolean free(String key) {
-        StoredRecord record = store.find(key).orElse(null);
+        Table.Row<String> record = keys.find(key).orElse(null);
         if (record == null) {
             return true;
         }
-        boolean isRunning = find(new String(record.value(), StandardCharsets.UTF_8))
+        boolean isRunning = find(record.value())
                 .filter(one -> one.instance().ended() == null)
                 .isPresent();
-        return !isRunning && commit(List.of(RecordChange.remove(record)));
+        return !isRunning && commit(List.of(record.removal()));
     }
 
     /** When a workflow is started next by time; empty if that is not known for this timetable. */
     Optional<Instant> due(String workflow, Timetable timetable) {
-        return text(TIMES + workflow)
+        return times.get(workflow)
                 .map(text -> text.split(" ", 2))
                 .filter(parts -> parts.length == 2 && parts[1].equals(timetable.toString()))
                 .map(parts -> Instant.parse(parts[0]));
     }
 
     RecordChange dueAt(String workflow, Timetable timetable, Instant time) {
-        return put(TIMES + workflow, time + " " + timetable);
-    }
-
-    private Optional<String> text(String key) {
-        return store.find(key).map(record -> new String(record.value(), StandardCharsets.UTF_8));
-    }
-
-    private RecordChange put(String key, String text) {
-        byte[] value = text.getBytes(StandardCharsets.UTF_8);
-        return store.find(key)
-                .map(present -> RecordChange.replace(present, value))
-                .orElseGet(() -> RecordChange.create(key, value));
+        return times.change(workflow, time + " " + timetable);
     }
 
     /** What puts a later state in the place of an instance; the end of one frees its key. */
@@ -250,11 +242,11 @@ public final class Instances {
     private Optional<RecordChange> freed(Instance instance) {
         return instance.key().isEmpty() || instance.ended() != null || instance.keepsKey()
                 ? Optional.empty()
-                : store.find(key(instance.workflow(), instance.key())).map(RecordChange::remove);
+                : keys.find(key(instance.workflow(), instance.key())).map(Table.Row::removal);
     }
 
     /** Changes records; false if one of them is not as it was. */
     public boolean commit(List<RecordChange> changes) {
-        return store.commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
+        return store.change(changes);
     }
 }

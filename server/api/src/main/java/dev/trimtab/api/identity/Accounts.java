@@ -1,21 +1,17 @@
 package dev.trimtab.api.identity;
 
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The accounts in the store: each is a record, so that all nodes know them, a backup has them and history does not.
@@ -25,61 +21,42 @@ import org.jspecify.annotations.Nullable;
 final class Accounts {
     static final int COUNT_MAX = 10_000;
     private static final int ATTEMPTS = 100;
-    private static final String BY_NAME = "accounts/by-name/";
+    private final RecordStore store;
+    private final Table<Account> byName;
+
     /**
      * Replaced with every change of any account. Whether one is the last administrator depends on all others, so no two changes may be made
      * on the same state.
      */
-    private static final String TURN = "accounts/turn";
+    private final Table<byte[]> turn;
 
-    private final ConfigStore store;
-    private final Map<String, Read> read = new ConcurrentHashMap<>();
-
-    private record Read(long version, Account account) {}
-
-    Accounts(ConfigStore store) {
+    Accounts(RecordStore store) {
         this.store = store;
+        this.byName = new Table<>(store, "accounts/by-name/", new Codec<>(AccountCodec::encode, AccountCodec::decode))
+                .cached(COUNT_MAX);
+        this.turn = new Table<>(store, "accounts/turn", Codec.BYTES);
     }
 
     /** Whether there are any yet. */
     boolean exist() {
-        return store.find(TURN).isPresent();
+        return turn.find(Table.ONLY).isPresent();
     }
 
     /** Makes the first ones; false if somebody else did meanwhile. */
     boolean begin(Collection<Account> accounts) {
-        var changes = Stream.concat(
-                        Stream.of(RecordChange.create(TURN, new byte[0])),
-                        accounts.stream()
-                                .map(account ->
-                                        RecordChange.create(BY_NAME + account.name(), AccountCodec.encode(account))))
-                .toList();
-        return commit(changes);
+        return store.change(Stream.concat(
+                        Stream.of(turn.creation(Table.ONLY, new byte[0])),
+                        accounts.stream().map(account -> byName.creation(account.name(), account)))
+                .toList());
     }
 
     Optional<Account> find(String name) {
-        Optional<StoredRecord> record = store.find(BY_NAME + name);
-        if (record.isEmpty()) {
-            read.remove(name);
-        }
-        return record.map(this::account);
-    }
-
-    /** Reading an account takes longer than finding it, and every request needs one. */
-    private Account account(StoredRecord record) {
-        String name = record.key().substring(BY_NAME.length());
-        @Nullable Read known = read.get(name);
-        if (known != null && known.version() == record.version()) {
-            return known.account();
-        }
-        Account account = AccountCodec.decode(name, record.value());
-        read.put(name, new Read(record.version(), account));
-        return account;
+        return byName.get(name);
     }
 
     /** In the order of their names. */
     List<Account> all() {
-        return store.records(BY_NAME).stream().map(this::account).toList();
+        return byName.rows().stream().map(Table.Row::value).toList();
     }
 
     /**
@@ -89,21 +66,17 @@ final class Accounts {
      * @throws dev.trimtab.engine.failure.FailureException with {@code FailedPrecondition} when nobody would be left who may do everything
      */
     void change(String name, UnaryOperator<Optional<Account>> change) {
-        change(name, change, this::commit);
+        change(name, change, store::change);
     }
 
     /** The same, where {@code commit} commits the records, and says whether it was first. */
     void change(String name, UnaryOperator<Optional<Account>> change, Predicate<List<RecordChange>> commit) {
         for (int i = 0; i < ATTEMPTS; i++) {
-            StoredRecord turn = store.find(TURN).orElseThrow();
-            Optional<StoredRecord> record = store.find(BY_NAME + name);
-            Optional<Account> next = change.apply(record.map(this::account));
+            RecordChange nextTurn = turn.find(Table.ONLY).orElseThrow().replacement(new byte[0]);
+            Optional<Table.Row<Account>> read = byName.find(name);
+            Optional<Account> next = change.apply(read.map(Table.Row::value));
             requireRoomAndAdministrator(name, next);
-            var changed = new RecordChange(
-                    BY_NAME + name,
-                    record.map(StoredRecord::version).orElse(RecordChange.ABSENT),
-                    next.map(AccountCodec::encode));
-            if (commit.test(List.of(RecordChange.replace(turn, turn.value()), changed))) {
+            if (commit.test(List.of(nextTurn, byName.change(name, read, next)))) {
                 return;
             }
         }
@@ -124,9 +97,5 @@ final class Accounts {
                             + " and not disabled; make another one first")
                     .asException();
         }
-    }
-
-    private boolean commit(List<RecordChange> changes) {
-        return store.commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
     }
 }

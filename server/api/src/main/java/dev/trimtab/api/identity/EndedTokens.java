@@ -1,19 +1,12 @@
 package dev.trimtab.api.identity;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimtab.api.identity.Tokens.Claims;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.StoredRecord;
-import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.Table;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,36 +25,31 @@ final class EndedTokens {
     static final String KEYS = "ended-tokens/";
     private static final int OF_ONE_USER_MAX = 100;
     private static final String ALL = "*";
-    /** How often it is tried again because another logout was faster. */
-    private static final int ATTEMPTS = 20;
-
-    private final ConfigStore store;
+    private final Table<Map<String, Instant>> byUser;
     private final Clock clock;
 
-    EndedTokens(ConfigStore store, Clock clock) {
-        this.store = store;
+    EndedTokens(RecordStore store, Clock clock) {
+        this.byUser = new Table<>(store, KEYS, Codec.text(EndedTokens::text, EndedTokens::read));
         this.clock = clock;
     }
 
-    private static Map<String, Instant> read(StoredRecord record) {
+    private static Map<String, Instant> read(String text) {
         Map<String, Instant> expiries = new TreeMap<>();
-        new String(record.value(), UTF_8).lines().forEach(line -> {
+        text.lines().forEach(line -> {
             int space = line.indexOf(' ');
             expiries.put(line.substring(0, space), Instant.ofEpochSecond(Long.parseLong(line.substring(space + 1))));
         });
         return expiries;
     }
 
-    private static byte[] text(Map<String, Instant> expiries) {
+    private static String text(Map<String, Instant> expiries) {
         return expiries.entrySet().stream()
                 .map(each -> each.getKey() + " " + each.getValue().getEpochSecond())
-                .collect(Collectors.joining("\n"))
-                .getBytes(UTF_8);
+                .collect(Collectors.joining("\n"));
     }
 
     boolean contains(Claims token) {
-        return store.find(KEYS + token.subject())
-                .map(EndedTokens::read)
+        return byUser.get(token.subject())
                 .filter(ended ->
                         ended.containsKey(token.id()) || token.expires().isBefore(ended.getOrDefault(ALL, Instant.MIN)))
                 .isPresent();
@@ -69,18 +57,8 @@ final class EndedTokens {
 
     /** Ends a token; on return the disk has it. */
     void add(Claims token) {
-        forgetExpired();
-        for (int i = 0; i < ATTEMPTS; i++) {
-            Optional<StoredRecord> present = store.find(KEYS + token.subject());
-            byte[] next = text(with(token, present.map(EndedTokens::read).orElseGet(TreeMap::new)));
-            RecordChange change = present.map(record -> RecordChange.replace(record, next))
-                    .orElseGet(() -> RecordChange.create(KEYS + token.subject(), next));
-            if (store.commit(List.of(Proposal.ofRecords(List.of(change)))).getFirst()
-                    instanceof CommitOutcome.Committed) {
-                return;
-            }
-        }
-        throw new Failure.Unavailable("the logout", Duration.ofSeconds(1)).asException();
+        byUser.removeIf(row -> row.value().values().stream().allMatch(this::isOver));
+        byUser.update(token.subject(), present -> Optional.of(with(token, present.orElseGet(TreeMap::new))));
     }
 
     private Map<String, Instant> with(Claims token, Map<String, Instant> expiries) {
@@ -96,15 +74,5 @@ final class EndedTokens {
 
     private boolean isOver(Instant expiry) {
         return !clock.instant().isBefore(expiry);
-    }
-
-    private void forgetExpired() {
-        List<Proposal> over = store.records(KEYS).stream()
-                .filter(record -> read(record).values().stream().allMatch(this::isOver))
-                .map(record -> Proposal.ofRecords(List.of(RecordChange.remove(record))))
-                .toList();
-        if (!over.isEmpty()) {
-            store.commit(over);
-        }
     }
 }

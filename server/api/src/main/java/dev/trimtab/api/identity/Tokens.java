@@ -11,9 +11,9 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.security.SecureRandom;
@@ -22,7 +22,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
-import java.util.List;
 import java.util.UUID;
 
 /**
@@ -109,12 +108,11 @@ public final class Tokens {
 
     /** With the key that the store has, or a new one. */
     public static Tokens open(ConfigStore store, Settings settings, Clock clock) {
-        if (store.find(KEY).isEmpty()) {
-            byte[] key = new byte[KEY_BYTES];
-            new SecureRandom().nextBytes(key);
-            store.commit(List.of(Proposal.ofRecords(List.of(RecordChange.create(KEY, key))))); // or another server's
-        }
-        byte[] key = store.find(KEY).orElseThrow().value();
+        byte[] key = new Table<>(store, KEY, Codec.BYTES).getOrCreate(Table.ONLY, () -> {
+            byte[] made = new byte[KEY_BYTES];
+            new SecureRandom().nextBytes(made);
+            return made;
+        });
         return new Tokens(key, new EndedTokens(store, clock), settings, clock);
     }
 

@@ -2,11 +2,10 @@ package dev.trimtab.api.oidc;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.trimtab.core.store.Table;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,14 +21,13 @@ import java.util.Optional;
 final class SessionRecords {
     static final int COUNT_MAX = 10_000;
 
-    private static final String PREFIX = "provider-sessions/";
     /** A session that nobody has used for so long is removed when another begins. */
     private static final Duration IDLE_MAX = Duration.ofDays(30);
 
     private static final int REMOVED_AT_ONCE = 10;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RecordStore store;
+    private final Table<Saved> sessions;
     private final InstantSource clock;
 
     /**
@@ -50,58 +48,40 @@ final class SessionRecords {
 
     SessionRecords(RecordStore store, InstantSource clock) {
         this.store = store;
+        this.sessions = new Table<>(store, "provider-sessions/", Codec.json(new ObjectMapper(), Saved.class));
         this.clock = clock;
     }
 
     private static String key(String text) {
-        return PREFIX + Hashing.sha256().hashString(text, StandardCharsets.UTF_8);
+        return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
     }
 
     Optional<Saved> find(String text) {
-        return store.find(key(text)).map(SessionRecords::decode);
+        return sessions.get(key(text));
     }
 
     /** Adds a session. Idle ones make room, or else the one that was renewed longest ago. */
     synchronized void add(String text, Saved session) {
-        List<StoredRecord> all = store.records(PREFIX);
+        List<Table.Row<Saved>> all = sessions.rows();
         long idle = clock.instant().minus(IDLE_MAX).getEpochSecond();
         List<RecordChange> removals = all.stream()
-                .sorted(Comparator.comparingLong(StoredRecord::version))
+                .sorted(Comparator.comparingLong(Table.Row::version))
                 .limit(all.size() >= COUNT_MAX ? 1 : REMOVED_AT_ONCE)
-                .filter(old -> all.size() >= COUNT_MAX || decode(old).renewal() < idle)
-                .map(RecordChange::remove)
+                .filter(old -> all.size() >= COUNT_MAX || old.value().renewal() < idle)
+                .map(Table.Row::removal)
                 .toList();
         if (!removals.isEmpty()) {
             store.change(removals);
         }
-        store.change(List.of(RecordChange.create(key(text), encode(session))));
+        sessions.put(key(text), session);
     }
 
     /** Saves renewed tokens, unless the session has ended meanwhile. */
     void update(String text, Saved session) {
-        store.find(key(text)).ifPresent(old -> store.change(List.of(RecordChange.replace(old, encode(session)))));
+        sessions.update(key(text), present -> present.map(_ -> session));
     }
 
     void remove(String text) {
-        Optional<StoredRecord> present = store.find(key(text));
-        while (present.isPresent() && !store.change(List.of(RecordChange.remove(present.get())))) {
-            present = store.find(key(text));
-        }
-    }
-
-    private static byte[] encode(Saved session) {
-        try {
-            return JSON.writeValueAsBytes(session);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Saved decode(StoredRecord record) {
-        try {
-            return JSON.readValue(record.value(), Saved.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        sessions.remove(key(text));
     }
 }

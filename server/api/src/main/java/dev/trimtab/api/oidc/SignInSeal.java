@@ -11,8 +11,9 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.openid.connect.sdk.Nonce;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.engine.failure.Failure;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -21,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -45,12 +45,12 @@ final class SignInSeal {
 
     /** With the key that the store has, or a new one. */
     static SignInSeal of(RecordStore store, InstantSource clock) {
-        if (store.find(KEY).isEmpty()) {
-            byte[] key = new byte[METHOD.cekBitLength() / Byte.SIZE];
-            new SecureRandom().nextBytes(key);
-            store.change(List.of(RecordChange.create(KEY, key)));
-        }
-        return new SignInSeal(store.find(KEY).orElseThrow().value(), clock);
+        byte[] key = new Table<>(store, KEY, Codec.BYTES).getOrCreate(Table.ONLY, () -> {
+            byte[] made = new byte[METHOD.cekBitLength() / Byte.SIZE];
+            new SecureRandom().nextBytes(made);
+            return made;
+        });
+        return new SignInSeal(key, clock);
     }
 
     String close(BegunSignIn begun) {

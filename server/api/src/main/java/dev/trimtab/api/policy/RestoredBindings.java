@@ -1,9 +1,11 @@
 package dev.trimtab.api.policy;
 
+import com.google.common.base.Utf8;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
@@ -12,11 +14,9 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.TargetId;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,11 +73,8 @@ public record RestoredBindings(RecordStore store, Targets targets) {
 
     /** What remembers the names that a recovery restores without an account. */
     public RecordChange recording(Set<String> names) {
-        byte[] value = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
-        return new RecordChange(
-                RECORD,
-                store.find(RECORD).map(StoredRecord::version).orElse(RecordChange.ABSENT),
-                Optional.of(value.length > BYTES_MAX ? ALL.getBytes(StandardCharsets.UTF_8) : value));
+        boolean fits = Utf8.encodedLength(String.join("\n", names)) <= BYTES_MAX;
+        return table().change(Table.ONLY, fits ? List.copyOf(names) : List.of(ALL));
     }
 
     /** Refuses a new account that would get restored bindings. */
@@ -101,9 +98,11 @@ public record RestoredBindings(RecordStore store, Targets targets) {
     }
 
     private Set<String> recorded() {
-        return store.find(RECORD).stream()
-                .flatMap(record -> new String(record.value(), StandardCharsets.UTF_8).lines())
-                .collect(Collectors.toCollection(TreeSet::new));
+        return new TreeSet<>(table().get(Table.ONLY).orElse(List.of()));
+    }
+
+    private Table<List<String>> table() {
+        return new Table<>(store, RECORD, Codec.lines(name -> name, name -> name));
     }
 
     /** The first names, for a message. */

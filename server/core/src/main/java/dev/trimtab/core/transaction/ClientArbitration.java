@@ -7,18 +7,15 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.history.EarlierTargets;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.Supplier;
@@ -28,11 +25,12 @@ import java.util.function.Supplier;
  * it. The ids are records of the store. Thread-safe. Source: gNMI master arbitration, section 3.2.
  */
 public final class ClientArbitration {
-    private static final String KEYS = "arbitration/";
+
     private static final int ROLE_MAX = 100;
     private static final int ROLES_MAX = 64;
 
     private final ConfigStore store;
+    private final Table<Election> elections;
     private final Targets targets;
     private final EarlierTargets earlier;
     private final Authorizer authorizer;
@@ -48,19 +46,19 @@ public final class ClientArbitration {
      */
     public record Claim(TargetId target, String role, BigInteger electionId) {
         private String key() {
-            return KEYS + target + "/" + role;
+            return target + "/" + role;
         }
     }
 
     /** @param made the store's last transaction then; a target that was added later is another one, whatever its name */
     private record Election(BigInteger id, long made) {
-        static Election decode(StoredRecord record) {
-            String[] parts = new String(record.value(), StandardCharsets.UTF_8).split(" ", 2);
+        static Election parse(String text) {
+            String[] parts = text.split(" ", 2);
             return new Election(new BigInteger(parts[0]), Long.parseLong(parts[1]));
         }
 
-        byte[] encode() {
-            return (id + " " + made).getBytes(StandardCharsets.UTF_8);
+        String text() {
+            return id + " " + made;
         }
     }
 
@@ -72,6 +70,7 @@ public final class ClientArbitration {
             AdmissionChain admission) {
         this.admission = admission;
         this.store = store;
+        this.elections = new Table<>(store, "arbitration/", Codec.text(Election::text, Election::parse));
         this.targets = targets;
         this.earlier = earlier;
         this.authorizer = authorizer;
@@ -114,9 +113,10 @@ public final class ClientArbitration {
 
     /** Refuses an id that is smaller than the known one. */
     private boolean isNewMaster(Claim claim) {
-        BigInteger known = store.find(claim.key())
-                .filter(record -> isCurrent(record, claim.target()))
-                .map(record -> Election.decode(record).id())
+        BigInteger known = elections
+                .get(claim.key())
+                .filter(election -> isCurrent(election, claim.target()))
+                .map(Election::id)
                 .orElse(BigInteger.valueOf(-1));
         if (claim.electionId().compareTo(known) < 0) {
             throw new Failure.Denied("election id " + claim.electionId() + " is smaller than " + known
@@ -127,37 +127,29 @@ public final class ClientArbitration {
         return claim.electionId().compareTo(known) > 0;
     }
 
-    private boolean isCurrent(StoredRecord record, TargetId target) {
-        return Election.decode(record).made() >= earlier.addedBy(target);
+    private boolean isCurrent(Election election, TargetId target) {
+        return election.made() >= earlier.addedBy(target);
     }
 
     private Claim elect(Claim claim) {
         while (isNewMaster(claim)) {
-            byte[] value = new Election(claim.electionId(), store.lastIndex()).encode();
-            Optional<StoredRecord> present = store.find(claim.key());
-            if (present.isEmpty()) {
+            if (elections.find(claim.key()).isEmpty()) {
                 requireRoom(claim.target());
             }
-            store.change(List.of(present.map(record -> RecordChange.replace(record, value))
-                    .orElseGet(() -> RecordChange.create(claim.key(), value))));
+            elections.put(claim.key(), new Election(claim.electionId(), store.lastIndex()));
         }
         return claim;
     }
 
     /** Drops the roles of removed targets on the way. */
     private void requireRoom(TargetId target) {
-        int roles = 0;
-        for (StoredRecord record : store.records(KEYS)) {
-            var of = new TargetId(record.key().split("/", 3)[1]);
+        elections.removeIf(row -> {
+            var of = new TargetId(row.id().split("/", 2)[0]);
             boolean exists =
                     targets.loading().contains(of) || targets.findLoaded(of).isPresent();
-            if (!exists || !isCurrent(record, of)) {
-                store.change(List.of(RecordChange.remove(record)));
-            } else if (of.equals(target)) {
-                roles++;
-            }
-        }
-        if (roles >= ROLES_MAX) {
+            return !exists || !isCurrent(row.value(), of);
+        });
+        if (elections.rows(target + "/").size() >= ROLES_MAX) {
             throw new Failure.Malformed(
                             Path.ROOT, "target " + target + " has " + ROLES_MAX + " roles and takes no more")
                     .asException();

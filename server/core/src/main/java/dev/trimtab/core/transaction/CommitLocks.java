@@ -73,8 +73,8 @@ final class CommitLocks implements AdmissionCheck {
                 confirmation != null
                         ? lock(write, confirmation, wanted)
                         : contested.stream()
-                                .map(target -> new RecordChange(
-                                        CommitRecord.lockKey(target), RecordChange.ABSENT, Optional.empty()))
+                                .map(target -> CommitRecord.locks(store)
+                                        .change(target.value(), Optional.empty(), Optional.empty()))
                                 .toList());
     }
 
@@ -127,7 +127,8 @@ final class CommitLocks implements AdmissionCheck {
                 part == null ? 0 : part.ground().base().revision().next().value();
         String author = write.command().principal().subject();
         Instant deadline = write.time().plus(confirmation.within());
-        return new CommitRecord(confirmation.id(), author, write.time(), deadline, anchor, revision, wanted).creation();
+        return new CommitRecord(confirmation.id(), author, write.time(), deadline, anchor, revision, wanted)
+                .creation(store);
     }
 
     /** The targets that a command writes to, changes, adds, removes or gives another model. */

@@ -1,19 +1,17 @@
 package dev.trimtab.core.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.history.ReverseHistory;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.model.TargetId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,46 +37,55 @@ record CommitRecord(
         TargetId anchor,
         long revision,
         NavigableSet<TargetId> locked) {
-    private static final String COMMITS = "pending-commits/";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Codec<CommitRecord> CODEC = Codec.json(CommitRecord::encode, CommitRecord::decode);
 
     /** A commit with the version of its record. */
-    record Stored(CommitRecord commit, StoredRecord record) {
+    record Stored(CommitRecord commit, Table.Row<CommitRecord> row) {
+        private Stored(Table.Row<CommitRecord> row) {
+            this(row.value(), row);
+        }
+
         /** Changes that remove it, unless somebody else has changed it first. */
         List<RecordChange> removal(RecordStore store) {
-            List<RecordChange> changes = new ArrayList<>(List.of(RecordChange.remove(record)));
+            List<RecordChange> changes = new ArrayList<>(List.of(row.removal()));
             commit.locked.forEach(target ->
-                    store.find(lockKey(target)).map(RecordChange::remove).ifPresent(changes::add));
+                    locks(store).find(target.value()).map(Table.Row::removal).ifPresent(changes::add));
             return changes;
         }
 
         RecordChange withDeadline(Instant other) {
             var moved = new CommitRecord(
                     commit.id, commit.author, commit.begun, other, commit.anchor, commit.revision, commit.locked);
-            return RecordChange.replace(record, moved.encode());
+            return row.replacement(moved);
         }
     }
 
     static List<Stored> all(RecordStore store) {
-        return store.records(COMMITS).stream().map(CommitRecord::decode).toList();
+        return commits(store).rows().stream().map(Stored::new).toList();
     }
 
     /** The commit that locks a target. */
     static Optional<Stored> of(TargetId target, RecordStore store) {
-        return store.find(lockKey(target))
-                .flatMap(lock -> store.find(COMMITS + new String(lock.value(), StandardCharsets.UTF_8)))
-                .map(CommitRecord::decode)
+        return locks(store)
+                .get(target.value())
+                .flatMap(commits(store)::find)
+                .map(Stored::new)
                 .filter(stored -> stored.commit().locked().contains(target));
     }
 
-    static String lockKey(TargetId target) {
-        return Confirmation.LOCKS + target;
+    /** By their anchors. */
+    static Table<CommitRecord> commits(RecordStore store) {
+        return new Table<>(store, "pending-commits/", CODEC);
     }
 
-    List<RecordChange> creation() {
-        List<RecordChange> changes = new ArrayList<>(List.of(RecordChange.create(COMMITS + anchor, encode())));
-        byte[] name = anchor.value().getBytes(StandardCharsets.UTF_8);
-        locked.forEach(target -> changes.add(RecordChange.create(lockKey(target), name)));
+    /** For each locked target, the anchor of its commit. */
+    static Table<String> locks(RecordStore store) {
+        return new Table<>(store, Confirmation.LOCKS, Codec.TEXT);
+    }
+
+    List<RecordChange> creation(RecordStore store) {
+        List<RecordChange> changes = new ArrayList<>(List.of(commits(store).creation(anchor.value(), this)));
+        locked.forEach(target -> changes.add(locks(store).creation(target.value(), anchor.value())));
         return changes;
     }
 
@@ -93,34 +100,29 @@ record CommitRecord(
         return Optional.empty();
     }
 
-    private byte[] encode() {
-        ObjectNode json = JSON.createObjectNode()
+    private JsonNode encode() {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
                 .put("id", id)
                 .put("author", author)
                 .put("begun", begun.toString())
                 .put("deadline", deadline.toString())
                 .put("revision", revision);
         locked.forEach(target -> json.withArrayProperty("locked").add(target.value()));
-        return json.toString().getBytes(StandardCharsets.UTF_8);
+        return json;
     }
 
-    private static Stored decode(StoredRecord record) {
-        try {
-            JsonNode json = JSON.readTree(record.value());
-            NavigableSet<TargetId> locked = new TreeSet<>();
-            json.path("locked").forEach(name -> locked.add(new TargetId(name.asText())));
-            Instant deadline = Instant.parse(json.path("deadline").asText());
-            var commit = new CommitRecord(
-                    json.path("id").asText(),
-                    json.path("author").asText(),
-                    json.has("begun") ? Instant.parse(json.path("begun").asText()) : deadline,
-                    deadline,
-                    new TargetId(record.key().substring(COMMITS.length())),
-                    json.path("revision").asLong(),
-                    locked);
-            return new Stored(commit, record);
-        } catch (IOException e) {
-            throw new UncheckedIOException("record " + record.key() + " cannot be read", e);
-        }
+    private static CommitRecord decode(String anchor, JsonNode json) {
+        NavigableSet<TargetId> locked = new TreeSet<>();
+        json.path("locked").forEach(name -> locked.add(new TargetId(name.asText())));
+        Instant deadline = Instant.parse(json.path("deadline").asText());
+        return new CommitRecord(
+                json.path("id").asText(),
+                json.path("author").asText(),
+                json.has("begun") ? Instant.parse(json.path("begun").asText()) : deadline,
+                deadline,
+                new TargetId(anchor),
+                json.path("revision").asLong(),
+                locked);
     }
 }

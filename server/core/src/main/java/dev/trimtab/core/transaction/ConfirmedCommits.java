@@ -188,7 +188,7 @@ public final class ConfirmedCommits {
                             "commit '" + overdue.commit().id() + "' was not confirmed in time, and is undone")
                     .asException();
         }
-        FailedUndo last = failed.get(overdue.record().version());
+        FailedUndo last = failed.get(overdue.row().version());
         if (last == null) {
             return; // somebody else has decided on it, so the store refuses the caller's change
         }
@@ -278,7 +278,7 @@ public final class ConfirmedCommits {
         List<TargetId> visible = commit.locked().stream()
                 .filter(one -> locks.maySee(principal, one))
                 .toList();
-        FailedUndo failure = failed.get(stored.record().version());
+        FailedUndo failure = failed.get(stored.row().version());
         return new PendingCommit(
                 commit.id(),
                 index(transaction),
@@ -301,10 +301,9 @@ public final class ConfirmedCommits {
 
     private void undoOverdue() {
         List<Stored> all = CommitRecord.all(store);
-        failed.keySet()
-                .retainAll(all.stream().map(one -> one.record().version()).toList());
+        failed.keySet().retainAll(all.stream().map(one -> one.row().version()).toList());
         for (Stored stored : all) {
-            FailedUndo last = failed.get(stored.record().version());
+            FailedUndo last = failed.get(stored.row().version());
             if (isOverdue(stored) && (last == null || !clock.instant().isBefore(last.retry()))) {
                 expire(stored);
             }
@@ -324,7 +323,7 @@ public final class ConfirmedCommits {
             return false; // somebody has decided on it just now
         } catch (FailureException e) {
             var failure = new FailedUndo(e, clock.instant().plus(RETRY));
-            if (failed.put(stored.record().version(), failure) == null) {
+            if (failed.put(stored.row().version(), failure) == null) {
                 log.atError()
                         .addKeyValue("commit", stored.commit().id())
                         .addKeyValue("targets", stored.commit().locked())
@@ -341,7 +340,7 @@ public final class ConfirmedCommits {
         Transaction transaction = stored.commit().transaction(store).orElse(null);
         if (transaction == null) {
             if (!store.change(removal)) {
-                throw new RecordChangedException(stored.record().key());
+                throw new RecordChangedException(stored.row().record().key());
             }
             return new CommitResult(0, clock.instant(), Map.of());
         }
@@ -355,10 +354,11 @@ public final class ConfirmedCommits {
             Rollback.noteUndone(transaction.index(), result, store);
             return result;
         } catch (FailureException e) {
-            boolean isSame = store.find(stored.record().key())
-                    .filter(present -> present.version() == stored.record().version())
+            boolean isSame = CommitRecord.commits(store)
+                    .find(stored.row().id())
+                    .filter(present -> present.version() == stored.row().version())
                     .isPresent();
-            throw isSame ? e : new RecordChangedException(stored.record().key());
+            throw isSame ? e : new RecordChangedException(stored.row().record().key());
         }
     }
 

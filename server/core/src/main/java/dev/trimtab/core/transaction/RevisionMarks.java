@@ -5,17 +5,16 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Check;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Says which revisions of a target are undos, and which were never confirmed. Adapters delete less for both, so this must be known
@@ -24,10 +23,11 @@ import java.util.stream.Collectors;
  * <p>Each target has a record of its latest undos, which is written in the same entry of the log as the undo.
  */
 public final class RevisionMarks implements AdmissionCheck {
-    private static final String PREFIX = "undos/";
+
     private static final int KEPT = 100;
 
-    private final RecordStore store;
+    private final Table<List<Undo>> marks;
+    private final Table<String> locks;
     private final Targets targets;
 
     /** @param cancels whether it takes back the revision before it, which was not confirmed */
@@ -43,7 +43,8 @@ public final class RevisionMarks implements AdmissionCheck {
     }
 
     public RevisionMarks(RecordStore store, Targets targets) {
-        this.store = store;
+        this.marks = new Table<>(store, "undos/", Codec.lines(Undo::line, Undo::parse));
+        this.locks = CommitRecord.locks(store);
         this.targets = targets;
     }
 
@@ -67,29 +68,21 @@ public final class RevisionMarks implements AdmissionCheck {
     }
 
     private RecordChange add(TargetId target, Undo undo) {
-        Optional<StoredRecord> stored = store.find(PREFIX + target);
-        List<Undo> undos = new ArrayList<>(undos(stored));
+        Optional<Table.Row<List<Undo>>> stored = marks.find(target.value());
+        List<Undo> undos = new ArrayList<>(stored.map(Table.Row::value).orElse(List.of()));
         undos.removeIf(earlier -> earlier.revision() >= undo.revision());
         undos.add(undo);
-        byte[] value = undos.stream()
-                .skip(Math.max(0, undos.size() - KEPT))
-                .map(Undo::line)
-                .collect(Collectors.joining("\n"))
-                .getBytes(StandardCharsets.UTF_8);
-        return stored.map(present -> RecordChange.replace(present, value))
-                .orElseGet(() -> RecordChange.create(PREFIX + target, value));
+        return marks.change(
+                target.value(), stored, Optional.of(undos.subList(Math.max(0, undos.size() - KEPT), undos.size())));
     }
 
-    private static List<Undo> undos(Optional<StoredRecord> stored) {
-        return stored.stream()
-                .flatMap(record -> new String(record.value(), StandardCharsets.UTF_8).lines())
-                .map(Undo::parse)
-                .toList();
+    private List<Undo> undos(TargetId target) {
+        return marks.get(target.value()).orElse(List.of());
     }
 
     /** Whether an undo lies on the way from one revision to a later one. True where that is no longer known. */
     public boolean hasUndo(TargetId target, Revision from, Revision to) {
-        List<Undo> undos = undos(store.find(PREFIX + target));
+        List<Undo> undos = undos(target);
         return from.compareTo(to) < 0
                 && (isForgotten(undos, from)
                         || undos.stream()
@@ -103,13 +96,13 @@ public final class RevisionMarks implements AdmissionCheck {
                 && targets.find(target)
                         .filter(view -> view.snapshot().revision().compareTo(revision) > 0)
                         .isEmpty();
-        List<Undo> undos = undos(store.find(PREFIX + target));
+        List<Undo> undos = undos(target);
         return isPending || isForgotten(undos, revision) || undos.contains(new Undo(revision.value() + 1, true));
     }
 
     /** Whether a commit that changes, adds or removes the target waits for its confirmation. */
     public boolean isLocked(TargetId target) {
-        return store.find(CommitRecord.lockKey(target)).isPresent();
+        return locks.find(target.value()).isPresent();
     }
 
     private static boolean isForgotten(List<Undo> undos, Revision after) {

@@ -2,9 +2,10 @@ package dev.trimtab.southbound.adapter;
 
 import com.google.common.hash.Hashing;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.engine.failure.FailureException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,20 +26,22 @@ final class RecordStorage implements Storage {
 
     private final RecordStore store;
     private final String space;
+    private final Table<String> table;
     private final long generation;
 
     /** @param name tells it from the storage of other adapters and targets */
     RecordStorage(RecordStore store, String name, long generation) {
         this.store = store;
         this.space = "ledgers/" + name + "/";
+        this.table = new Table<>(store, space, Codec.TEXT);
         this.generation = generation;
     }
 
     @Override
     public SortedMap<String, String> read(String prefix) {
         SortedMap<String, String> entries = new TreeMap<>();
-        for (StoredRecord stored : store.records(space + start(prefix))) {
-            String text = new String(stored.value(), StandardCharsets.UTF_8);
+        for (Table.Row<String> row : table.rows(start(prefix))) {
+            String text = row.value();
             int keyStart = text.indexOf(' ') + 1;
             int keyEnd = keyStart + Integer.parseInt(text, 0, keyStart - 1, 10);
             String key = text.substring(keyStart, keyEnd);
@@ -56,14 +59,14 @@ final class RecordStorage implements Storage {
         long bytes = 0;
         for (Map.Entry<String, @Nullable String> change : changes.entrySet()) {
             String key = recordKey(change.getKey());
-            Optional<byte[]> value = Optional.ofNullable(change.getValue())
-                    .map(text ->
-                            (change.getKey().length() + " " + change.getKey() + text).getBytes(StandardCharsets.UTF_8));
-            Optional<StoredRecord> present = store.find(key);
+            Optional<String> value = Optional.ofNullable(change.getValue())
+                    .map(text -> change.getKey().length() + " " + change.getKey() + text);
+            Optional<Table.Row<String>> present = table.find(key);
             if (value.isPresent() || present.isPresent()) {
-                batch.add(
-                        new RecordChange(key, present.map(StoredRecord::version).orElse(RecordChange.ABSENT), value));
-                bytes += key.length() + value.map(content -> content.length).orElse(0);
+                batch.add(table.change(key, present, value));
+                bytes += space.length()
+                        + key.length()
+                        + batch.getLast().value().map(content -> content.length).orElse(0);
             }
             if (bytes >= BATCH_BYTES_MAX) {
                 commit(batch);
@@ -84,10 +87,10 @@ final class RecordStorage implements Storage {
         }
     }
 
-    private String recordKey(String key) {
+    private static String recordKey(String key) {
         return key.length() <= KEY_CHARS_MAX
-                ? space + key
-                : space + start(key) + Hashing.sha256().hashString(key, StandardCharsets.UTF_8);
+                ? key
+                : start(key) + Hashing.sha256().hashString(key, StandardCharsets.UTF_8);
     }
 
     private static String start(String key) {

@@ -3,15 +3,14 @@ package dev.trimtab.core.southbound.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ import java.util.TreeMap;
  * @param removalTerm the term with which the target is released; 0 until it is removed
  */
 public record AdapterRecord(TargetId target, ConnectionSettings connection, long removalTerm) {
-    static final String PREFIX = "adapter/";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** How an adapter inside the server is stored. */
@@ -53,8 +52,13 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
         }
     }
 
+    static Table<AdapterRecord> table(RecordStore store) {
+        return new Table<>(store, "adapter/", Codec.json(AdapterRecord::json, (_, json) -> of(json)));
+    }
+
+    /** What the ids of its records begin with. */
     static String prefix(TargetId target) {
-        return PREFIX + target + "/";
+        return target + "/";
     }
 
     public static String address(ConnectionSettings connection) {
@@ -70,7 +74,7 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
     }
 
     /** Only a record of a removed target says that objects are to be deleted. */
-    byte[] bytes() {
+    private JsonNode json() {
         ObjectNode json = JSON.createObjectNode()
                 .put("target", target.value())
                 .put("port", connection.port())
@@ -86,16 +90,10 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
         if (adapter != null) {
             json.set("adapter", JSON.valueToTree(new Embedded(adapter)));
         }
-        return json.toString().getBytes(StandardCharsets.UTF_8);
+        return json;
     }
 
-    static AdapterRecord of(StoredRecord stored) {
-        JsonNode json;
-        try {
-            json = JSON.readTree(stored.value());
-        } catch (IOException e) {
-            throw new UncheckedIOException("the record " + stored.key() + " cannot be read", e);
-        }
+    private static AdapterRecord of(JsonNode json) {
         var connection = new ConnectionSettings(
                 json.path("addresses").valueStream().map(JsonNode::asText).toList(),
                 json.path("port").asInt(),

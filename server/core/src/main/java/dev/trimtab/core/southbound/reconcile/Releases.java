@@ -10,7 +10,7 @@ import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Pauses;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.RevisionMarks;
@@ -18,7 +18,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +41,7 @@ public final class Releases implements AutoCloseable {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
     private final RecordStore store;
+    private final Table<AdapterRecord> adapters;
     private final Targets targets;
     private final Connector connector;
     private final Mastership mastership;
@@ -65,6 +65,7 @@ public final class Releases implements AutoCloseable {
             Mastership mastership,
             Consumer<ConnectionSettings> onReleased) {
         this.store = store;
+        this.adapters = AdapterRecord.table(store);
         this.targets = targets;
         this.connector = connector;
         this.mastership = mastership;
@@ -79,8 +80,8 @@ public final class Releases implements AutoCloseable {
     /** Goes on with what the last run has not finished. */
     public void start(Supervisor supervisor) {
         this.supervisor = supervisor;
-        for (StoredRecord stored : store.records(AdapterRecord.PREFIX)) {
-            AdapterRecord adapter = AdapterRecord.of(stored);
+        for (Table.Row<AdapterRecord> stored : adapters.rows()) {
+            AdapterRecord adapter = stored.value();
             if (adapter.isRemoved()) {
                 work(adapter.target(), () -> release(adapter));
             } else if (targets.settings(adapter.target()).isEmpty()) {
@@ -125,21 +126,21 @@ public final class Releases implements AutoCloseable {
         synchronized (this) {
             List<ConnectionSettings> last = unrecorded.get(target);
             if (last != null) {
-                store.records(AdapterRecord.prefix(target)).forEach(stored -> recordRemoval(stored, last));
+                adapters.rows(AdapterRecord.prefix(target)).forEach(stored -> recordRemoval(stored, last));
                 unrecorded.remove(target);
             }
         }
     }
 
-    private void recordRemoval(StoredRecord stored, List<ConnectionSettings> last) {
-        AdapterRecord before = AdapterRecord.of(stored);
+    private void recordRemoval(Table.Row<AdapterRecord> stored, List<ConnectionSettings> last) {
+        AdapterRecord before = stored.value();
         if (!before.isRemoved()) {
             ConnectionSettings connection = last.stream()
                     .filter(one -> AdapterRecord.address(one).equals(AdapterRecord.address(before.connection())))
                     .findFirst()
                     .orElse(before.connection());
             var removed = new AdapterRecord(before.target(), connection, mastership.next());
-            change(RecordChange.replace(stored, removed.bytes()));
+            change(stored.replacement(removed));
             work(removed.target(), () -> release(removed));
         }
     }
@@ -151,17 +152,12 @@ public final class Releases implements AutoCloseable {
     void enrol(TargetId target, ConnectionSettings connection, Backend adapter) throws BackendUnavailableException {
         var wanted = new AdapterRecord(target, connection, 0);
         Optional<AdapterRecord> removed =
-                store.find(wanted.key()).map(AdapterRecord::of).filter(AdapterRecord::isRemoved);
+                adapters.find(wanted.key()).map(Table.Row::value).filter(AdapterRecord::isRemoved);
         if (removed.isPresent() && targets.settings(target).isPresent()) {
             tell(removed.get(), adapter);
         }
-        Optional<StoredRecord> stored = store.find(wanted.key());
-        if (stored.isEmpty()) {
-            change(RecordChange.create(wanted.key(), wanted.bytes()));
-        } else if (!AdapterRecord.of(stored.get()).isRemoved()
-                && !Arrays.equals(stored.get().value(), wanted.bytes())) {
-            change(RecordChange.replace(stored.get(), wanted.bytes()));
-        }
+        adapters.update(
+                wanted.key(), stored -> stored.filter(AdapterRecord::isRemoved).or(() -> Optional.of(wanted)));
         if (connection.adapter() != null) {
             forgetMoved(target);
         }
@@ -176,12 +172,12 @@ public final class Releases implements AutoCloseable {
             List<String> present = settings.backends().values().stream()
                     .map(AdapterRecord::address)
                     .toList();
-            for (StoredRecord stored : store.records(AdapterRecord.prefix(target))) {
-                AdapterRecord noted = AdapterRecord.of(stored);
+            for (Table.Row<AdapterRecord> stored : adapters.rows(AdapterRecord.prefix(target))) {
+                AdapterRecord noted = stored.value();
                 if (!noted.isRemoved()
                         && noted.connection().adapter() == null
                         && !present.contains(AdapterRecord.address(noted.connection()))) {
-                    change(RecordChange.remove(stored));
+                    change(stored.removal());
                 }
             }
         });
@@ -189,7 +185,7 @@ public final class Releases implements AutoCloseable {
 
     /** Whether there was an adapter at this address for a target of this name. */
     boolean hasNoted(TargetId target, ConnectionSettings connection) {
-        return store.find(new AdapterRecord(target, connection, 0).key()).isPresent();
+        return adapters.find(new AdapterRecord(target, connection, 0).key()).isPresent();
     }
 
     private void release(AdapterRecord removed) throws InterruptedException {
@@ -247,15 +243,14 @@ public final class Releases implements AutoCloseable {
             throw new BackendUnavailableException(
                     "the removed target " + removed.target() + " is not released: " + e.getMessage());
         }
-        pending(removed).ifPresent(stored -> change(RecordChange.remove(stored)));
+        pending(removed).ifPresent(stored -> change(stored.removal()));
         unfinished.remove(removed.target());
         log.atInfo().addKeyValue("target", removed.target()).log("the adapter has released the removed target");
         onReleased.accept(removed.connection());
     }
 
-    private Optional<StoredRecord> pending(AdapterRecord removed) {
-        return store.find(removed.key())
-                .filter(stored -> AdapterRecord.of(stored).removalTerm() == removed.removalTerm());
+    private Optional<Table.Row<AdapterRecord>> pending(AdapterRecord removed) {
+        return adapters.find(removed.key()).filter(stored -> stored.value().removalTerm() == removed.removalTerm());
     }
 
     private void change(RecordChange change) {

@@ -1,13 +1,12 @@
 package dev.trimtab.feature.loops;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.model.Path;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,11 +20,11 @@ import java.util.Optional;
  *
  * @param key with which the keys of its records begin
  */
-record Marks(String key, List<StoredRecord> records, List<Mark> marks) {
+record Marks(String key, List<Table.Row<List<Marks.Mark>>> records, List<Mark> marks) {
     /** More places than this in one record become one mark for the whole target. */
     static final int PLACES_MAX = 256;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    static final Codec<List<Mark>> CODEC = Codec.json(Marks::encode, (_, json) -> decode(json));
 
     record Mark(Path path, String by, Instant time) {}
 
@@ -47,29 +46,24 @@ record Marks(String key, List<StoredRecord> records, List<Mark> marks) {
     }
 
     List<RecordChange> removal() {
-        return records.stream().map(RecordChange::remove).toList();
+        return records.stream().map(Table.Row::removal).toList();
     }
 
-    static byte[] encode(List<Mark> marks) {
-        ArrayNode json = JSON.createArrayNode();
+    private static JsonNode encode(List<Mark> marks) {
+        ArrayNode json = JsonNodeFactory.instance.arrayNode();
         marks.forEach(mark -> json.addObject()
                 .put("path", mark.path().toString())
                 .put("by", mark.by())
                 .put("time", mark.time().toString()));
-        return json.toString().getBytes(StandardCharsets.UTF_8);
+        return json;
     }
 
-    static List<Mark> decode(StoredRecord record) {
-        try {
-            return JSON.readTree(record.value())
-                    .valueStream()
-                    .map(mark -> new Mark(
-                            Path.parse(mark.path("path").asText()),
-                            mark.path("by").asText(),
-                            Instant.parse(mark.path("time").asText())))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("record " + record.key() + " cannot be read", e);
-        }
+    private static List<Mark> decode(JsonNode json) {
+        return json.valueStream()
+                .map(mark -> new Mark(
+                        Path.parse(mark.path("path").asText()),
+                        mark.path("by").asText(),
+                        Instant.parse(mark.path("time").asText())))
+                .toList();
     }
 }

@@ -1,14 +1,14 @@
 package dev.trimtab.feature.gitops.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,29 +19,30 @@ import java.util.stream.Stream;
 
 /** The server's keys for secrets in files, in a record of the store. The first one seals; each opens. Thread-safe. */
 public final class SealingKeys {
-    private static final String RECORD = "git/sealing-keys";
+
     private static final int KEYS_MAX = 16;
 
     private final RecordStore store;
+    private final Table<List<Sealed.Key>> table;
     /** Keys that are only being tried: the store does not have them. */
     private final List<Sealed.Key> added;
 
-    private volatile Parsed last = new Parsed(RecordChange.ABSENT, List.of());
-
-    private record Parsed(long version, List<Sealed.Key> keys) {}
-
     public SealingKeys(RecordStore store) {
-        this(store, List.of());
+        this(
+                store,
+                new Table<>(store, "git/sealing-keys", Codec.text(SealingKeys::text, SealingKeys::parse)).cached(1),
+                List.of());
     }
 
-    private SealingKeys(RecordStore store, List<Sealed.Key> added) {
+    private SealingKeys(RecordStore store, Table<List<Sealed.Key>> table, List<Sealed.Key> added) {
+        this.table = table;
         this.store = store;
         this.added = List.copyOf(added);
     }
 
     /** These keys with others in front. Nothing is stored until somebody commits {@link #changes}. */
     public SealingKeys with(List<Sealed.Key> more) {
-        return new SealingKeys(store, more);
+        return new SealingKeys(store, table, more);
     }
 
     /** What stores the keys that {@link #with} has added. */
@@ -49,13 +50,12 @@ public final class SealingKeys {
         if (added.isEmpty()) {
             return List.of();
         }
-        Parsed stored = stored();
-        List<Sealed.Key> next = afterAdded(stored.keys());
+        Optional<Table.Row<List<Sealed.Key>>> stored = table.find(Table.ONLY);
+        List<Sealed.Key> next = afterAdded(stored.map(Table.Row::value).orElse(List.of()));
         if (next.size() > KEYS_MAX) {
             throw new Failure.FailedPrecondition("a server has at most " + KEYS_MAX + " sealing keys").asException();
         }
-        return List.of(new RecordChange(
-                RECORD, stored.version(), Optional.of(text(next).getBytes(StandardCharsets.US_ASCII))));
+        return List.of(table.change(Table.ONLY, stored, Optional.of(next)));
     }
 
     /** The key that seals; it is made at its first use. */
@@ -73,28 +73,14 @@ public final class SealingKeys {
     }
 
     private List<Sealed.Key> all() {
-        return added.isEmpty() ? stored().keys() : afterAdded(stored().keys());
+        List<Sealed.Key> stored = table.get(Table.ONLY).orElse(List.of());
+        return added.isEmpty() ? stored : afterAdded(stored);
     }
 
     private List<Sealed.Key> afterAdded(List<Sealed.Key> stored) {
         Map<String, Sealed.Key> keys = new LinkedHashMap<>();
         Stream.concat(added.stream(), stored.stream()).forEach(key -> keys.putIfAbsent(key.text(), key));
         return List.copyOf(keys.values());
-    }
-
-    /** A recovery changes the record in its transaction, so the store is asked each time. */
-    private Parsed stored() {
-        Optional<StoredRecord> record = store.find(RECORD);
-        long version = record.map(StoredRecord::version).orElse(RecordChange.ABSENT);
-        Parsed known = last;
-        if (known.version() != version) {
-            known = new Parsed(
-                    version,
-                    record.map(one -> parse(new String(one.value(), StandardCharsets.US_ASCII)))
-                            .orElse(List.of()));
-            last = known;
-        }
-        return known;
     }
 
     /** Stores keys, all or none. The first one seals from now on; the earlier ones still open what was sealed to them. */

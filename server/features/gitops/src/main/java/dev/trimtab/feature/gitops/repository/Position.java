@@ -4,30 +4,28 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** How far a repository has been read and written. It is a record of the store, so a new leader goes on from it. Not thread-safe. */
 final class Position {
-    static final String PREFIX = "git/repositories/";
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .setVisibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final Codec<Position> CODEC = Codec.json(
+            new ObjectMapper()
+                    .setVisibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES),
+            Position.class);
 
     /** {@link RepositorySettings#source}; the position in another one means nothing. */
     String source = "";
@@ -56,10 +54,15 @@ final class Position {
     /** When something was latched last, in seconds since 1970. */
     long latched;
 
+    /** By the names of their repositories. */
+    static Table<Position> table(RecordStore store) {
+        return new Table<>(store, "git/repositories/", CODEC);
+    }
+
     /** The stored position, or the beginning. */
     static Position load(RecordStore store, RepositorySettings repository) {
-        return store.find(PREFIX + repository.name())
-                .map(record -> of(record.value()))
+        return table(store)
+                .get(repository.name())
                 .filter(stored -> stored.source.equals(repository.source()))
                 .orElseGet(() -> start(repository));
     }
@@ -68,14 +71,6 @@ final class Position {
         var position = new Position();
         position.source = repository.source();
         return position;
-    }
-
-    private static Position of(byte[] json) {
-        try {
-            return JSON.readValue(json, Position.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     static String leaf(TargetId target, Path leaf) {
@@ -104,27 +99,18 @@ final class Position {
     }
 
     Position copy() {
-        return of(bytes());
-    }
-
-    private byte[] bytes() {
-        return JSON.valueToTree(this).toString().getBytes(StandardCharsets.UTF_8);
+        return CODEC.decode().apply("", CODEC.encode().apply(this));
     }
 
     /** What stores it; nothing if it is stored already. */
     List<RecordChange> changes(RecordStore store, String repository) {
-        byte[] value = bytes();
-        return store.find(PREFIX + repository)
-                .map(old -> Arrays.equals(old.value(), value)
-                        ? List.<RecordChange>of()
-                        : List.of(RecordChange.replace(old, value)))
-                .orElseGet(() -> List.of(RecordChange.create(PREFIX + repository, value)));
+        Optional<Table.Row<Position>> stored = table(store).find(repository);
+        return stored.filter(row -> row.holds(this)).isPresent()
+                ? List.of()
+                : List.of(table(store).change(repository, stored, Optional.of(this)));
     }
 
     void save(RecordStore store, String repository) {
-        List<RecordChange> changes = changes(store, repository);
-        if (!changes.isEmpty() && !store.change(changes)) {
-            throw new Failure.Unavailable("the position of the repository", Duration.ofSeconds(1)).asException();
-        }
+        table(store).put(repository, this);
     }
 }

@@ -6,8 +6,6 @@ import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -102,10 +100,7 @@ public final class RepositoryController implements Controller {
     /** Forgets the positions and the requests for approval of repositories that are gone. */
     public static void forgetAllBut(Services services, Set<String> names) {
         ChangeRequests.endOrphans(services);
-        RecordStore store = services.store();
-        store.records(Position.PREFIX).stream()
-                .filter(record -> !names.contains(record.key().substring(Position.PREFIX.length())))
-                .forEach(record -> store.change(List.of(RecordChange.remove(record))));
+        Position.table(services.store()).removeIf(row -> !names.contains(row.id()));
     }
 
     public RepositorySettings settings() {

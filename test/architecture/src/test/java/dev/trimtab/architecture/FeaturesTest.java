@@ -1,0 +1,86 @@
+package dev.trimtab.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.authz.Principal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A feature may know a model. What features are built on knows only {@code system}, and no feature. */
+@AnalyzeClasses(packages = "dev.trimtab", importOptions = DoNotIncludeTests.class)
+class FeaturesTest {
+    private static final Path HOME = Path.of(System.getProperty("trimtab.home"));
+    private static final List<String> GENERIC = List.of(
+            "server/engine",
+            "server/core",
+            "server/store",
+            "server/api",
+            "server/southbound",
+            "server/plugins",
+            "workflow",
+            "api-gen");
+    private static final Pattern NAMED =
+            Pattern.compile("(?i)aether|sd-?core|rollout|provisioning|jenkins|netbox|\"lifecycle|\"fabric");
+
+    @ArchTest
+    static final ArchRule FEATURES_DO_NOT_KNOW_EACH_OTHER =
+            slices().matching("dev.trimtab.feature.(*)..").should().notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule ONLY_THE_APP_KNOWS_FEATURES = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.trimtab.feature..", "dev.trimtab.app", "dev.trimtab.bench..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.trimtab.feature..");
+
+    @ArchTest
+    static final ArchRule GENERIC_CODE_USES_NO_PLUGIN_OF_A_MODEL = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "dev.trimtab.core..",
+                    "dev.trimtab.store..",
+                    "dev.trimtab.api..",
+                    "dev.trimtab.southbound..",
+                    "dev.trimtab.plugins..",
+                    "dev.trimtab.workflow..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.trimtab.plugin..");
+
+    /** Whoever is exempt from a check is so by the table in {@code Check}, not by how they signed in. */
+    @ArchTest
+    static final ArchRule CHECKS_DO_NOT_ASK_FOR_THE_METHOD_OF_A_PRINCIPAL = noClasses()
+            .that()
+            .implement(AdmissionCheck.class)
+            .should()
+            .callMethod(Principal.class, "method")
+            .orShould()
+            .callMethod(Principal.class, "origin");
+
+    /** Names are strings, which the classes' dependencies do not show. */
+    @ArchTest
+    static void genericCodeNamesNoModel(JavaClasses unused) throws IOException {
+        for (String module : GENERIC) {
+            try (Stream<Path> files = Files.walk(HOME.resolve(module).resolve("src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    assertThat(Files.readAllLines(file).stream().filter(NAMED.asPredicate()))
+                            .as("%s", file)
+                            .isEmpty();
+                }
+            }
+        }
+    }
+}
