@@ -19,6 +19,7 @@
     <module>test/support</module>
     <module>model-plugins/model-api</module>
     <module>documents</module>
+    <module>connections</module>
     <module>proto</module>
     <module>model-plugins/plugin-host</module>
     <module>model-plugins/aether-2.0</module>
@@ -299,6 +300,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-connections</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

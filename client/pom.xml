@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-connections</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-connections</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-engine</artifactId>
     </dependency>
     <dependency>

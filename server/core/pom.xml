@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-connections</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-model-api</artifactId>
     </dependency>
     <dependency>

@@ -1,5 +1,9 @@
 package dev.trimtab.client;
 
+import javax.net.ssl.TrustManager;
+import java.util.Optional;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Tls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
@@ -67,12 +71,8 @@ public final class ApiClient implements AutoCloseable {
         this.server = nodes.getFirst();
         boolean hasTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
         this.token = token;
-        // Redirects are not followed: the token is for this server only.
-        http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .sslContext(hasTls ? tls.context() : TlsFiles.unused())
-                .build();
+        // Without TLS nobody is trusted: to read whom the JDK trusts takes a fifth of a second.
+        http = HttpClients.create(CONNECT_TIMEOUT, Optional.of(hasTls ? tls.context() : Tls.context(null, new TrustManager[0])));
     }
 
     /**

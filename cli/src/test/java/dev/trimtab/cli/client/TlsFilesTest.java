@@ -115,10 +115,10 @@ class TlsFilesTest {
     void filesWithSomethingElseAreNamed() throws GeneralSecurityException {
         assertThatExceptionOfType(WrongInputException.class)
                 .isThrownBy(() -> new TlsFiles(key, null, null).context())
-                .withMessageContaining("PRIVATE-KEY.pem has something else");
+                .withMessageContaining("PRIVATE-KEY.pem has something other");
         assertThatExceptionOfType(WrongInputException.class)
                 .isThrownBy(() -> new TlsFiles(certificate, certificate, certificate).context())
-                .withMessageContaining("CERTIFICATE.pem has no 'BEGIN PRIVATE KEY'");
+                .withMessageContaining("CERTIFICATE.pem has no private key");
         assertThatExceptionOfType(WrongInputException.class)
                 .isThrownBy(() -> new TlsFiles(folder.resolve("none"), null, null).context())
                 .withMessageContaining("none");

@@ -1,5 +1,8 @@
 package dev.trimtab.pluginhost;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Tls;
 import dev.trimtab.grpc.GrpcServers;
 import dev.trimtab.model.ModelPlugin;
 import io.grpc.Server;
@@ -38,11 +41,16 @@ public final class PluginHost implements AutoCloseable {
     }
 
     private static ServerCredentials credentials(HostSettings settings) throws IOException {
-        return TlsServerCredentials.newBuilder()
-                .keyManager(settings.certificate().toFile(), settings.key().toFile())
-                .trustManager(settings.authorities().toFile())
-                .clientAuth(ClientAuth.REQUIRE)
-                .build();
+        try {
+            CertifiedKey own = CertifiedKey.read(settings.certificate(), settings.key());
+            return TlsServerCredentials.newBuilder()
+                    .keyManager(Tls.renewing(() -> own))
+                    .trustManager(Tls.trusting(settings.authorities()).trustManager())
+                    .clientAuth(ClientAuth.REQUIRE)
+                    .build();
+        } catch (CredentialsException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /**

@@ -1,10 +1,10 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Striped;
-import dev.trimtab.core.controller.Backoff;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.TransactionLog;
@@ -419,7 +419,7 @@ final class Runner implements Controller, AutoCloseable {
     /** For an instance that could neither go on nor be stored as failed. Nothing else would wake it. */
     private void retryLater(String id, Throwable cause) {
         int failures = retrying.merge(id, 1, Integer::sum);
-        wakeAt(id, parts.clock().instant().plus(Backoff.after(failures)));
+        wakeAt(id, parts.clock().instant().plus(Backoff.DEFAULT.after(failures)));
         if (Backoff.isLogged(failures)) {
             boolean isTransient = cause instanceof FailureException known && Problems.isPassing(known.failure());
             (isTransient ? log.atDebug() : log.atError())

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit;
 
+import java.nio.file.Path;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
@@ -50,9 +52,10 @@ public final class AdapterServer implements AutoCloseable {
         this.backend = backend;
         this.targets = new AdapterTargets(
                 ServedModel.of(model), backend, new AcceptedFiles(settings.folder()), settings.targetsMax());
-        var credentials = new Credentials(settings.credentials());
+        Path folder = settings.credentials();
+        var callers = new Callers(folder == null ? null : Credentials.in(folder));
         var address = new InetSocketAddress(settings.address(), settings.port());
-        if (!credentials.askCallers()
+        if (!callers.mustAuthenticate()
                 && !address.isUnresolved()
                 && !address.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException("at " + settings.address()
@@ -60,16 +63,16 @@ public final class AdapterServer implements AutoCloseable {
                     + " ca.crt or token, or a loopback address");
         }
         var service = new AdapterService(model, targets, settings.operationsMax(), Clock.systemUTC());
-        this.server = NettyServerBuilder.forAddress(address, credentials.ofServer())
+        this.server = NettyServerBuilder.forAddress(address, callers.tls())
                 .executor(executor)
                 .maxInboundMessageSize(settings.messageBytesMax())
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .permitKeepAliveTime(PROBES_MIN_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .addService(credentials.protect(SetTrace.around(GrpcServers.service(service))))
+                .addService(callers.protect(SetTrace.around(GrpcServers.service(service))))
                 .addService(GrpcServers.service(health.getHealthService()))
-                .addService(credentials.protect(GrpcServers.service(ProtoReflectionServiceV1.newInstance())))
-                .addService(credentials.protect(GrpcServers.service(reflectionOfOldClients())))
+                .addService(callers.protect(GrpcServers.service(ProtoReflectionServiceV1.newInstance())))
+                .addService(callers.protect(GrpcServers.service(reflectionOfOldClients())))
                 .build();
     }
 

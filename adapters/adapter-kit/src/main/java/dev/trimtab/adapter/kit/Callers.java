@@ -1,5 +1,13 @@
 package dev.trimtab.adapter.kit;
 
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerInterceptors;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.ServerCredentials;
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -11,10 +19,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 
-/** Lets only those call who show the token of a file. The file is read at each call, so that a new token counts at once. */
-record Callers(Path token) implements ServerInterceptor {
+/**
+ * Decides who may call an adapter, by its credentials. {@code tls.crt} and {@code tls.key} are its own. With {@code ca.crt}, only clients
+ * with a certificate of that authority are served; with {@code token}, only those who show it. The token is read for each call.
+ *
+ * @param credentials null to serve everybody, without TLS
+ */
+record Callers(@Nullable Credentials credentials) implements ServerInterceptor {
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** @throws IOException when a file is missing or cannot be used */
+    ServerCredentials tls() throws IOException {
+        return credentials == null
+                ? InsecureServerCredentials.create()
+                : NettySslContextServerCredentials.create(new RenewedTls(credentials));
+    }
+
+    boolean mustAuthenticate() {
+        return credentials != null && (credentials.has("ca.crt") || credentials.has("token"));
+    }
+
+    /** The service for those who may call it. Whether a token is needed is decided at the start. */
+    ServerServiceDefinition protect(ServerServiceDefinition service) {
+        return credentials != null && credentials.has("token") ? ServerInterceptors.intercept(service, this) : service;
+    }
 
     @Override
     public <A, B> ServerCall.Listener<A> interceptCall(
@@ -29,12 +58,12 @@ record Callers(Path token) implements ServerInterceptor {
 
     private boolean isRight(String shown) {
         try {
-            String wanted = Files.readString(token).strip();
+            String wanted = credentials == null ? "" : credentials.text("token");
             return !wanted.isEmpty()
                     && MessageDigest.isEqual(
                             ("Bearer " + wanted).getBytes(StandardCharsets.UTF_8),
                             shown.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
+        } catch (CredentialsException _) {
             return false;
         }
     }

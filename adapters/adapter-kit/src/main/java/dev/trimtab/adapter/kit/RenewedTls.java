@@ -1,5 +1,10 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.Objects;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.Tls;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
@@ -25,57 +30,44 @@ import org.slf4j.LoggerFactory;
 final class RenewedTls extends SslContext {
     private static final Logger log = LoggerFactory.getLogger(RenewedTls.class);
 
-    private final Path folder;
+    private final Credentials credentials;
     private final boolean asksCallers;
-    private Pem pem;
+    private Tls tls;
     private volatile SslContext context;
 
     /** @throws IOException when a file is missing or cannot be used */
-    RenewedTls(Path folder) throws IOException {
-        this.folder = folder;
-        this.asksCallers = Files.exists(folder.resolve("ca.crt"));
-        this.pem = Pem.read(folder, asksCallers);
-        this.context = pem.context();
+    RenewedTls(Credentials credentials) throws IOException {
+        this.credentials = credentials;
+        try {
+            this.asksCallers = credentials.has("ca.crt");
+            this.tls = read();
+        } catch (CredentialsException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        this.context = context(tls);
     }
 
-    private record Pem(
-            String certificate, String key, @Nullable String authorities) {
-        static Pem read(Path folder, boolean asksCallers) throws IOException {
-            return new Pem(
-                    Files.readString(folder.resolve("tls.crt")),
-                    Files.readString(folder.resolve("tls.key")),
-                    asksCallers ? Files.readString(folder.resolve("ca.crt")) : null);
-        }
+    private Tls read() {
+        return (asksCallers ? Tls.trusting(credentials.require("ca.crt")) : Tls.DEFAULT).showing(credentials.certifiedKey());
+    }
 
-        SslContext context() throws IOException {
-            SslContextBuilder builder = GrpcSslContexts.forServer(stream(certificate), stream(key));
-            if (authorities != null) {
-                builder.trustManager(stream(authorities)).clientAuth(ClientAuth.REQUIRE);
-            }
-            return builder.build();
-        }
-
-        private static InputStream stream(String text) {
-            return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public String toString() {
-            return "(secret)";
-        }
+    private SslContext context(Tls tls) throws IOException {
+        CertifiedKey own = Objects.requireNonNull(tls.own());
+        SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forServer(own.key(), own.chain()));
+        return (asksCallers ? builder.trustManager(tls.trusted()).clientAuth(ClientAuth.REQUIRE) : builder).build();
     }
 
     private synchronized SslContext present() {
         try {
-            Pem now = Pem.read(folder, asksCallers);
-            if (!now.equals(pem)) {
-                pem = now;
-                context = now.context();
+            Tls now = read();
+            if (!now.equals(tls)) {
+                context = context(now);
+                tls = now;
                 log.atInfo().log("new certificates are in use");
             }
         } catch (IOException | IllegalArgumentException e) {
             log.atWarn()
-                    .addKeyValue("reason", e.toString())
+                    .addKeyValue("reason", e.getMessage())
                     .log("the certificates cannot be used; the earlier ones stay");
         }
         return context;

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.git;
 
+import dev.trimtab.connections.Tls;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.http.Authorities;
@@ -47,16 +50,15 @@ final class Connection implements AutoCloseable {
         var connection = new Connection(Transport.open(clone, settings.address()));
         try {
             if (credentials != null && connection.transport instanceof TransportHttp https) {
-                logIn(https, credentials);
+                logIn(https, Credentials.in(credentials));
             } else if (credentials != null && connection.transport instanceof SshTransport transport) {
                 connection.ssh = sessions(credentials);
                 transport.setSshSessionFactory(connection.ssh);
             }
             return connection;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (CredentialsException e) {
             connection.close();
-            throw new BackendRefusedException(
-                    "the credentials '" + settings.credentials() + "' cannot be used: " + e.getMessage());
+            throw new BackendRefusedException(e.getMessage());
         }
     }
 
@@ -75,8 +77,8 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private static void logIn(TransportHttp https, Path credentials) throws IOException {
-        Authorities tls = Authorities.ofCredentials(credentials);
+    private static void logIn(TransportHttp https, Credentials credentials) {
+        Tls tls = credentials.tls();
         https.setHttpConnectionFactory(new JDKHttpConnectionFactory() {
             @Override
             public HttpConnection create(URL url, @Nullable Proxy proxy) throws IOException {
@@ -89,24 +91,15 @@ final class Connection implements AutoCloseable {
                 return connection;
             }
         });
-        String secret = read(credentials, Files.exists(credentials.resolve("token")) ? "token" : "password", "");
+        String secret = credentials.text(credentials.has("token") ? "token" : "password");
         if (!secret.isEmpty()) {
-            https.setPreemptiveBasicAuthentication(read(credentials, "username", "git"), secret);
+            https.setPreemptiveBasicAuthentication(credentials.has("username") ? credentials.text("username") : "git", secret);
         }
-    }
-
-    private static String read(Path credentials, String name, String otherwise) throws IOException {
-        Path file = credentials.resolve(name);
-        return Files.exists(file) ? Files.readString(file).strip() : otherwise;
     }
 
     /** Uses nothing of the user's own SSH setup. A host that {@code known_hosts} does not have is refused. */
-    private static SshdSessionFactory sessions(Path credentials) throws IOException {
-        for (String name : List.of("ssh-privatekey", "known_hosts")) {
-            if (!Files.isReadable(credentials.resolve(name))) {
-                throw new IOException("the file " + name + " is missing");
-            }
-        }
+    private static SshdSessionFactory sessions(Path credentials) {
+        List.of("ssh-privatekey", "known_hosts").forEach(Credentials.in(credentials)::require);
         return new SshdSessionFactoryBuilder()
                 .setHomeDirectory(credentials.toFile())
                 .setSshDirectory(credentials.toFile())

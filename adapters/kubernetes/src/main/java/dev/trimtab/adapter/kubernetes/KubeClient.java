@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kubernetes;
 
+import javax.net.ssl.SSLContext;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -55,7 +56,7 @@ public final class KubeClient implements AutoCloseable {
         try {
             this.client = new KubernetesClientBuilder()
                     .withConfig(config(connection))
-                    .withHttpClientFactory(new WithoutRedirects())
+                    .withHttpClientFactory(httpClients(connection.tls().ownContext()))
                     .build();
         } catch (KubernetesClientException | IllegalArgumentException _) {
             throw new BackendRefusedException("the certificates or the key for " + connection + " cannot be read");
@@ -65,16 +66,8 @@ public final class KubeClient implements AutoCloseable {
     private static Config config(KubeConnection connection) {
         Config config = Config.empty();
         config.setMasterUrl(connection.server().toString());
-        if (!connection.caCertificates().isEmpty()) {
-            config.setCaCertData(Kubeconfig.encode(connection.caCertificates()));
-        }
         if (!connection.token().isEmpty()) {
             config.setOauthToken(connection.token());
-        }
-        if (!connection.certificate().isEmpty()) {
-            config.setClientCertData(Kubeconfig.encode(connection.certificate()));
-            config.setClientKeyData(Kubeconfig.encode(connection.key()));
-            config.setClientKeyAlgo(connection.key().contains("BEGIN EC ") ? "EC" : "RSA");
         }
         config.setConnectionTimeout(CONNECT_MILLIS);
         config.setRequestTimeout(REQUEST_MILLIS);
@@ -84,12 +77,14 @@ public final class KubeClient implements AutoCloseable {
         return config;
     }
 
-    /** A redirect could lead to a host that is not allowed. */
-    private static final class WithoutRedirects extends JdkHttpClientFactory {
-        @Override
-        protected void additionalConfig(HttpClient.Builder builder) {
-            builder.followRedirects(HttpClient.Redirect.NEVER);
-        }
+    /** A redirect could lead to a host that is not allowed. The library's own TLS would also trust the JDK's CA certificates. */
+    private static JdkHttpClientFactory httpClients(Optional<SSLContext> tls) {
+        return new JdkHttpClientFactory() {
+            @Override
+            protected void additionalConfig(HttpClient.Builder builder) {
+                tls.ifPresent(builder.followRedirects(HttpClient.Redirect.NEVER)::sslContext);
+            }
+        };
     }
 
     public KubeConnection connection() {

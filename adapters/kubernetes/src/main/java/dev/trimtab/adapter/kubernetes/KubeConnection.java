@@ -1,5 +1,11 @@
 package dev.trimtab.adapter.kubernetes;
 
+import java.nio.charset.StandardCharsets;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Tls;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.io.IOException;
@@ -16,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param key PEM of its private key
  */
 public record KubeConnection(URI server, String caCertificates, String token, String certificate, String key) {
-    private static final int FILE_BYTES_MAX = 1 << 20;
-
     /**
      * Reads a credentials folder. It has either a file {@code kubeconfig}, or {@code ca.crt} with {@code token} or with {@code tls.crt}
      * and {@code tls.key}. Source: ADR 31.
@@ -29,25 +33,26 @@ public record KubeConnection(URI server, String caCertificates, String token, St
     public static KubeConnection of(Access access, @Nullable URI server, @Nullable String credentials)
             throws BackendRefusedException {
         KubeConnection connection;
-        Path folder = credentials == null ? null : access.credentials(credentials);
-        if (folder != null && Files.exists(folder.resolve("kubeconfig"))) {
-            connection = Kubeconfig.read(
-                    file(folder, "kubeconfig"), server, "the kubeconfig of the credentials '" + credentials + "'");
-        } else if (server == null) {
-            throw new BackendRefusedException("no API server is named, and the credentials have no kubeconfig");
-        } else if (folder == null) {
-            connection = new KubeConnection(server, "", "", "", "");
-        } else {
-            connection = new KubeConnection(
-                    server,
-                    file(folder, "ca.crt"),
-                    file(folder, "token").strip(),
-                    file(folder, "tls.crt"),
-                    file(folder, "tls.key"));
+        try {
+            connection = read(server, credentials == null ? null : Credentials.in(access.credentials(credentials)));
+        } catch (CredentialsException e) {
+            throw new BackendRefusedException(e.getMessage());
         }
         access.requireHost(connection.server);
         connection.requireSafeLogin();
         return connection;
+    }
+
+    private static KubeConnection read(@Nullable URI server, @Nullable Credentials files) throws BackendRefusedException {
+        if (files != null && files.has("kubeconfig")) {
+            return Kubeconfig.read(files.text("kubeconfig"), server, "the kubeconfig of the credentials '" + files.name() + "'");
+        }
+        if (server == null) {
+            throw new BackendRefusedException("no API server is named, and the credentials have no kubeconfig");
+        }
+        return files == null
+                ? new KubeConnection(server, "", "", "", "")
+                : new KubeConnection(server, files.text("ca.crt"), files.text("token"), files.text("tls.crt"), files.text("tls.key"));
     }
 
     private void requireSafeLogin() throws BackendRefusedException {
@@ -66,20 +71,13 @@ public record KubeConnection(URI server, String caCertificates, String token, St
         }
     }
 
-    private static String file(Path folder, String name) throws BackendRefusedException {
-        Path file = folder.resolve(name);
-        String what = "the file " + name + " of the credentials '" + folder.getFileName() + "'";
-        try {
-            if (!Files.exists(file)) {
-                return "";
-            }
-            if (Files.size(file) > FILE_BYTES_MAX) {
-                throw new BackendRefusedException(what + " is larger than 1 MiB");
-            }
-            return Files.readString(file);
-        } catch (IOException _) {
-            throw new BackendRefusedException(what + " cannot be read");
-        }
+    Tls tls() {
+        Tls tls = caCertificates.isEmpty() ? Tls.DEFAULT : Tls.trusting(pem("ca.crt", caCertificates));
+        return key.isEmpty() ? tls : tls.showing(CertifiedKey.of(pem("tls.crt", certificate), pem("tls.key", key)));
+    }
+
+    private static CredentialFile pem(String name, String text) {
+        return new CredentialFile(name, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** A kubeconfig with exactly this connection, for programs such as Helm. It contains the login. */

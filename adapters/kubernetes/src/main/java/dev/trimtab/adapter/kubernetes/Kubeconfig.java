@@ -110,7 +110,7 @@ final class Kubeconfig {
         return root.putArray(kind + "s").addObject().put("name", "trimtab").putObject(kind);
     }
 
-    static String encode(String text) {
+    private static String encode(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 

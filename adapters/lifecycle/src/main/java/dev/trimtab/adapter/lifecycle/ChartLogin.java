@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.lifecycle;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Access;
@@ -14,24 +16,21 @@ record ChartLogin(URI address, String username, String password, String caFile) 
     static final String REPOSITORY = "repository";
 
     /** A password is sent only over TLS. As with Git, {@code ca.crt} is optional (ADR 48). */
-    static ChartLogin of(ChartRef chart, Access access) throws BackendRefusedException, IOException {
+    static ChartLogin of(ChartRef chart, Access access) throws BackendRefusedException {
         if (chart.credentials().isEmpty()) {
             return new ChartLogin(chart.address(), "", "", "");
         }
         Path folder = access.credentials(chart.credentials());
-        Path ca = folder.resolve("ca.crt").toAbsolutePath();
         if (!"https".equals(chart.address().getScheme())) {
             throw new BackendRefusedException("a login to " + chart.repository() + " needs TLS");
         }
-        return new ChartLogin(
-                chart.address(),
-                read(folder.resolve("username")),
-                read(folder.resolve("password")),
-                Files.exists(ca) ? ca.toString() : "");
-    }
-
-    private static String read(Path file) throws IOException {
-        return Files.exists(file) ? Files.readString(file).strip() : "";
+        try {
+            var credentials = Credentials.in(folder);
+            String ca = credentials.has("ca.crt") ? folder.resolve("ca.crt").toAbsolutePath().toString() : "";
+            return new ChartLogin(chart.address(), credentials.text("username"), credentials.text("password"), ca);
+        } catch (CredentialsException e) {
+            throw new BackendRefusedException(e.getMessage());
+        }
     }
 
     /** Docker's format. Its entry also keeps Helm from looking for a credential helper. */

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -31,7 +32,7 @@ final class ClusterWorker {
     /** Null after the cluster has left the configuration. */
     private @Nullable ClusterPlan plan;
 
-    private Duration pause = SOON;
+    private int polls;
 
     /** What a worker needs of its target. Its methods are called without the worker's lock, except {@link #report}. */
     interface Host {
@@ -62,7 +63,7 @@ final class ClusterWorker {
             state.forgetObservation();
         }
         plan = next;
-        pause = SOON;
+        polls = 0;
         if (next == null) {
             host.report(name, null, new BackendUnavailableException("its releases are being removed"));
         } else {
@@ -101,12 +102,10 @@ final class ClusterWorker {
     private Duration nextPause(boolean isWatched, boolean isInSync) {
         Duration longest = settings.pollInterval();
         if (isInSync) {
-            pause = SOON;
+            polls = 0;
             return isWatched ? RESYNC : longest;
         }
-        Duration now = isWatched || pause.compareTo(longest) > 0 ? longest : pause;
-        pause = now.multipliedBy(3).dividedBy(2);
-        return now;
+        return isWatched ? longest : new Backoff(SOON, longest).after(++polls);
     }
 
     private Observation observe(@Nullable ClusterPlan wanted) {

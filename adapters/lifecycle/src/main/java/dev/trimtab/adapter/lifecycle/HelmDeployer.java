@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** Deploys to one cluster with Helm. It reads releases through the API server, and runs Helm only to change them. */
 final class HelmDeployer implements Deployer {
     private static final Logger log = LoggerFactory.getLogger(HelmDeployer.class);
-    private static final Duration RETRY_MAX = Duration.ofMinutes(5);
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
 
     private final Owner owner;
     private final Helm helm;
@@ -41,7 +42,7 @@ final class HelmDeployer implements Deployer {
     private List<String> leftBehind = List.of();
 
     /** A failed upgrade. Each one adds a revision to the release, so it is retried with backoff. */
-    private record Failure(BackendException cause, Duration pause, Instant retryAt) {}
+    private record Failure(BackendException cause, int count, Instant retryAt) {}
 
     HelmDeployer(String cluster, Helm helm, Shared shared) {
         this.owner = shared.owner(cluster);
@@ -235,10 +236,8 @@ final class HelmDeployer implements Deployer {
             failures.remove(release);
             return status.get();
         } catch (BackendException e) {
-            Duration pause = last == null
-                    ? Duration.ofSeconds(2)
-                    : Collections.min(List.of(last.pause().multipliedBy(2), RETRY_MAX));
-            failures.put(release, new Failure(e, pause, Instant.now().plus(pause)));
+            int count = last == null ? 1 : last.count() + 1;
+            failures.put(release, new Failure(e, count, Instant.now().plus(RETRIES.after(count))));
             throw e;
         }
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.netbox;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -187,18 +189,12 @@ final class NetBoxApi implements AutoCloseable {
 
     /** Read for each request, so that a new token needs no restart. */
     private String authorization(Path credentials) throws BackendRefusedException {
-        String token;
         try {
-            token = Files.readString(credentials.resolve("token")).strip();
-        } catch (IOException e) {
-            throw new BackendRefusedException(
-                    "the credentials " + settings.credentials() + " have no readable file 'token'");
+            String token = Credentials.in(credentials).require("token").token();
+            return (token.startsWith("nbt_") ? "Bearer " : "Token ") + token;
+        } catch (CredentialsException e) {
+            throw new BackendRefusedException(e.getMessage());
         }
-        if (!token.matches("[!-~]{1,512}")) {
-            throw new BackendRefusedException(
-                    "the file 'token' of the credentials " + settings.credentials() + " is not one NetBox token");
-        }
-        return (token.startsWith("nbt_") ? "Bearer " : "Token ") + token;
     }
 
     private synchronized JsonHttp http(Path credentials) throws BackendException {
@@ -208,9 +204,8 @@ final class NetBoxApi implements AutoCloseable {
         if (http == null) {
             try {
                 http = new JsonHttp(PATIENCE, Login.NONE, Authorities.ofCredentials(credentials));
-            } catch (IllegalArgumentException e) {
-                throw new BackendRefusedException(
-                        "the credentials " + settings.credentials() + " cannot be used: " + e.getMessage());
+            } catch (CredentialsException e) {
+                throw new BackendRefusedException(e.getMessage());
             }
         }
         return http;

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.ocudu;
 
+import dev.trimtab.connections.HttpClients;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -39,9 +40,7 @@ final class RadioClient implements SystemClient {
     private volatile @Nullable ClientContext context;
 
     RadioClient(Authorities authorities) {
-        HttpClient.Builder builder = HttpClient.newBuilder();
-        authorities.context().ifPresent(builder::sslContext);
-        http = builder.build();
+        http = HttpClients.create(HttpClients.CONNECT_TIMEOUT, authorities.context());
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.onos;
 
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.Access;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class Onos implements AutoCloseable {
     static final String CONFIGURATION = "/onos/v1/network/configuration";
     private static final int PARTIAL_FAILURE = 207;
-    private static final Duration POLL_MAX = Duration.ofMillis(200);
+    private static final Backoff POLLS = new Backoff(Duration.ofMillis(1), Duration.ofMillis(200));
 
     private final JsonHttp http;
     private final Duration readBack;
@@ -61,7 +64,7 @@ final class Onos implements AutoCloseable {
         }
         try {
             Path folder = access.credentials(credentials);
-            Login login = (_, _) -> basic(folder);
+            Login login = (_, _) -> basic(Credentials.in(folder));
             return new Onos(new JsonHttp(HttpPatience.defaults(), login, Authorities.ofCredentials(folder)), readBack);
         } catch (BackendRefusedException e) {
             throw new IllegalArgumentException(e.reason(), e);
@@ -69,14 +72,12 @@ final class Onos implements AutoCloseable {
     }
 
     /** Read for each request, so that a new password counts at once. */
-    private static Optional<String> basic(Path folder) throws BackendRefusedException {
+    private static Optional<String> basic(Credentials credentials) throws BackendRefusedException {
         try {
-            String account = Files.readString(folder.resolve("username")).strip() + ":"
-                    + Files.readString(folder.resolve("password")).strip();
+            String account = credentials.require("username").text() + ":" + credentials.require("password").text();
             return Optional.of("Basic " + Base64.getEncoder().encodeToString(account.getBytes(StandardCharsets.UTF_8)));
-        } catch (IOException _) {
-            throw new BackendRefusedException(
-                    "the credentials " + folder.getFileName() + " need the files username and password");
+        } catch (CredentialsException e) {
+            throw new BackendRefusedException(e.getMessage());
         }
     }
 
@@ -124,18 +125,16 @@ final class Onos implements AutoCloseable {
 
     boolean eventually(Condition condition) throws BackendException {
         long end = System.nanoTime() + readBack.toNanos();
-        Duration pause = Duration.ofMillis(1);
-        while (!condition.holds()) {
+        for (int polls = 1; !condition.holds(); polls++) {
             if (System.nanoTime() - end > 0) {
                 return false;
             }
             try {
-                Thread.sleep(pause);
+                Thread.sleep(POLLS.after(polls));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new BackendUnavailableException("ONOS was not waited for: the adapter stops", e);
             }
-            pause = Collections.min(List.of(pause.multipliedBy(2), POLL_MAX));
         }
         return true;
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CredentialFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.BackendException;
@@ -75,14 +77,14 @@ final class CoreAccounts implements Login {
     private JsonNode account(String core) throws BackendRefusedException {
         try {
             return DocumentReader.DEFAULT
-                    .json(Encodings.decode(Files.readAllBytes(file)))
+                    .json(Encodings.decode(CredentialFile.read(file).bytes()))
                     .json()
                     .path(core);
         } catch (DocumentException e) {
             // Without the cause, which may quote a password.
             throw new BackendRefusedException("the accounts for the cores cannot be read from " + file + ": line "
                     + e.line() + " is not JSON in UTF-8, or repeats a key");
-        } catch (IOException e) {
+        } catch (CredentialsException _) {
             throw new BackendRefusedException("the accounts for the cores cannot be read from " + file);
         }
     }

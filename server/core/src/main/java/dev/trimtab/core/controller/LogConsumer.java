@@ -1,5 +1,6 @@
 package dev.trimtab.core.controller;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
 import java.time.Duration;

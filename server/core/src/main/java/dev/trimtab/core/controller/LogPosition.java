@@ -1,5 +1,6 @@
 package dev.trimtab.core.controller;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Proposal;
@@ -35,7 +36,7 @@ public final class LogPosition {
                 .orElseGet(() -> RecordChange.create(key, value));
         if (!(store.commit(List.of(Proposal.ofRecords(List.of(change)))).getFirst()
                 instanceof CommitOutcome.Committed)) {
-            throw new Failure.Unavailable("the record " + key, Backoff.after(1)).asException();
+            throw new Failure.Unavailable("the record " + key, Backoff.DEFAULT.first()).asException();
         }
     }
 

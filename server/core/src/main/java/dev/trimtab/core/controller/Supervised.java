@@ -1,5 +1,6 @@
 package dev.trimtab.core.controller;
 
+import dev.trimtab.connections.Backoff;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -89,7 +90,7 @@ public final class Supervised implements AutoCloseable {
     private void failed(Throwable cause) {
         Optional<Streak> before = streak();
         int failures = before.map(Streak::failures).orElse(0) + 1;
-        Duration backoff = Backoff.after(failures);
+        Duration backoff = Backoff.DEFAULT.after(failures);
         String reason;
         if (cause instanceof FailureException known) {
             reason = known.failure().message();
@@ -110,7 +111,7 @@ public final class Supervised implements AutoCloseable {
     }
 
     private boolean awaitRestart() {
-        Duration backoff = Backoff.after(streak().map(Streak::failures).orElse(1));
+        Duration backoff = Backoff.DEFAULT.after(streak().map(Streak::failures).orElse(1));
         boolean isCancelled = Uninterruptibles.awaitUninterruptibly(cancelled, backoff);
         Thread.interrupted(); // a stray interrupt must not fail every later run
         return !isCancelled && !isCancelled();

@@ -84,12 +84,4 @@ final class SupervisorTest {
 
         assertThat(supervisor.status()).isEmpty();
     }
-
-    @Test
-    void theBackoffDoublesUpToItsLimit() {
-        assertThat(IntStream.of(1, 2, 3, 8, Integer.MAX_VALUE)
-                        .mapToObj(n -> Backoff.after(n).toMillis())
-                        .toList())
-                .isEqualTo(List.of(100L, 200L, 400L, 10_000L, 10_000L));
-    }
 }

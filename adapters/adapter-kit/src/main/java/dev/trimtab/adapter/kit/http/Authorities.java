@@ -1,5 +1,13 @@
 package dev.trimtab.adapter.kit.http;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.Tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -18,17 +26,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Who signs the certificates of the systems that an adapter speaks to. */
 public final class Authorities {
+    private static final Logger log = LoggerFactory.getLogger(Authorities.class);
+
     /** The public ones that Java comes with. */
-    public static final Authorities OF_JAVA = new Authorities(Optional.empty(), null, null);
+    public static final Authorities OF_JAVA = new Authorities(null, null);
 
     private final Optional<SSLContext> context;
     private final KeyManager @Nullable [] keys;
     private final TrustManager @Nullable [] trust;
 
-    private Authorities(Optional<SSLContext> context, KeyManager @Nullable [] keys, TrustManager @Nullable [] trust) {
+    private Authorities(KeyManager @Nullable [] keys, TrustManager @Nullable [] trust) {
         this.keys = keys;
         this.trust = trust;
-        this.context = context;
+        this.context = keys == null && trust == null ? Optional.empty() : Optional.of(Tls.context(keys, trust));
     }
 
     /**
@@ -38,7 +48,7 @@ public final class Authorities {
      * @throws IllegalArgumentException if the file has none or cannot be read
      */
     public static Authorities of(Path pem) {
-        return of(pem, null);
+        return new Authorities(null, Tls.trusting(pem).trustManagers());
     }
 
     /**
@@ -48,37 +58,22 @@ public final class Authorities {
      * @throws IllegalArgumentException if a file cannot be used
      */
     public static Authorities ofCredentials(Path folder) {
-        Path ca = folder.resolve("ca.crt");
-        boolean hasCertificate = Files.exists(folder.resolve("tls.crt")) || Files.exists(folder.resolve("tls.key"));
-        return of(
-                Files.exists(ca) ? ca : null, hasCertificate ? new KeyManager[] {new ClientCertificate(folder)} : null);
+        var credentials = Credentials.in(folder);
+        Tls tls = credentials.tls();
+        CertifiedKey own = tls.own();
+        return new Authorities(own == null ? null : renewing(credentials, own), tls.trustManagers());
     }
 
-    private static Authorities of(@Nullable Path pem, KeyManager @Nullable [] keys) {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            TrustManager[] trust = pem == null ? null : trust(pem);
-            context.init(keys, trust, null);
-            return new Authorities(Optional.of(context), keys, trust);
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("the certificates in " + pem + " cannot be used: " + e.getMessage(), e);
-        }
-    }
-
-    private static TrustManager[] trust(Path pem) throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(pem)) {
-            KeyStore trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                trusted.setCertificateEntry("authority-" + trusted.size(), each);
+    private static KeyManager[] renewing(Credentials credentials, CertifiedKey first) {
+        var last = new AtomicReference<>(first);
+        return Tls.renewing(() -> {
+            try {
+                last.set(credentials.certifiedKey());
+            } catch (CredentialsException e) {
+                log.atWarn().addKeyValue("reason", e.getMessage()).log("the previous client certificate stays in use");
             }
-            if (trusted.size() == 0) {
-                throw new IllegalArgumentException(pem + " has no certificate");
-            }
-            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            return trust.getTrustManagers();
-        }
+            return Objects.requireNonNull(last.get());
+        });
     }
 
     /** For a client other than {@link JsonHttp}; empty for Java's defaults. */
@@ -94,9 +89,5 @@ public final class Authorities {
     /** As {@link SSLContext#init} takes them; null for Java's CA certificates. */
     public TrustManager @Nullable [] trustManagers() {
         return trust == null ? null : trust.clone();
-    }
-
-    HttpClient.Builder trustedBy(HttpClient.Builder client) {
-        return context.map(client::sslContext).orElse(client);
     }
 }

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param requestTimeout longest wait for one answer
  * @param attemptsMax most attempts at one write that fails in passing, 1 or more; a read is tried once, since checks repeat it
- * @param retryPause pause before the second attempt; doubles with each further one
+ * @param retryPause pause before the second attempt; doubles with each further one, as {@link dev.trimtab.connections.Backoff} says
  */
 public record HttpPatience(Duration requestTimeout, int attemptsMax, Duration retryPause) {
     public HttpPatience {

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.http;
 
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -32,6 +34,7 @@ public final class JsonHttp implements AutoCloseable {
     private final HttpPatience patience;
     private final Login login;
     private final HttpClient http;
+    private final Backoff backoff;
 
     /** Who failed last; they get one attempt, so that the client hears the reason before it loses patience. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
@@ -53,11 +56,8 @@ public final class JsonHttp implements AutoCloseable {
     public JsonHttp(HttpPatience patience, Login login, Authorities authorities) {
         this.patience = patience;
         this.login = login;
-        this.http = authorities
-                .trustedBy(HttpClient.newBuilder())
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(patience.requestTimeout())
-                .build();
+        this.http = HttpClients.create(patience.requestTimeout(), authorities.context());
+        this.backoff = new Backoff(patience.retryPause(), patience.retryPause().plusMinutes(1));
     }
 
     /** The answer to a request; logs in first where that is needed. */
@@ -109,7 +109,6 @@ public final class JsonHttp implements AutoCloseable {
         SetTrace.current().ifPresent(trace -> request.header("traceparent", trace.parent()));
         headers.forEach(request::setHeader);
         authorization.ifPresent(value -> request.setHeader("Authorization", value));
-        Duration pause = patience.retryPause();
         int attemptsMax = method.equals("GET") || failing.contains(uri.getAuthority()) ? 1 : patience.attemptsMax();
         for (int attempt = 1; ; attempt++) {
             try {
@@ -125,8 +124,7 @@ public final class JsonHttp implements AutoCloseable {
                     throw e;
                 }
             }
-            pause(uri, pause);
-            pause = pause.multipliedBy(2);
+            pause(uri, backoff.after(attempt));
         }
     }
 

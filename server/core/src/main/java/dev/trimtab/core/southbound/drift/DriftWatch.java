@@ -1,11 +1,11 @@
 package dev.trimtab.core.southbound.drift;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
-import dev.trimtab.core.southbound.backend.Pauses;
 import dev.trimtab.core.southbound.diff.DeviceReads;
 import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.reconcile.Backlog;
@@ -61,7 +61,7 @@ public final class DriftWatch implements Controller {
     private Instant corrected = Instant.MIN;
 
     /** Pause after a comparison that got no answer. */
-    private Duration retry = SOON;
+    private int failures;
 
     /** Whether the last comparison ended with an exception. */
     private volatile boolean failed;
@@ -175,9 +175,9 @@ public final class DriftWatch implements Controller {
     /** A comparison that throws is repeated no faster than one that gets no answer: it reads all of the backend. */
     @Override
     public void run(Context supervision) throws InterruptedException {
-        Duration pause = failed ? retry : first();
+        Duration pause = failed ? retryPause(failures + 1) : first();
         while (await(pause)) {
-            Duration retried = retry;
+            int before = failures;
             try {
                 pause = check();
                 failed = false;
@@ -185,7 +185,7 @@ public final class DriftWatch implements Controller {
             } catch (RuntimeException | Error e) {
                 failed = true;
                 known = false;
-                retry = Pauses.after(retried, interval);
+                failures = before + 1;
                 context.report().unverified(FAILED);
                 throw e;
             } finally {
@@ -246,17 +246,19 @@ public final class DriftWatch implements Controller {
             if (!context.held().snapshots().equals(held)) {
                 return SOON;
             }
-            retry = SOON;
+            failures = 0;
             return compared.isUnderstood() ? settle(compared, doubts) : notUnderstood();
         } catch (BackendRefusedException e) {
             context.report().unverified("the backend does not tell what it has: " + e.getMessage());
             return interval;
         } catch (BackendUnavailableException e) {
             context.report().unverified("the backend could not be compared: " + e.getMessage());
-            Duration pause = retry;
-            retry = Pauses.after(retry, interval);
-            return pause;
+            return retryPause(++failures);
         }
+    }
+
+    private Duration retryPause(int failed) {
+        return new Backoff(SOON, interval).after(failed);
     }
 
     private void forgetRemovedEntries(TargetSnapshot given)

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.reconcile;
 
+import dev.trimtab.connections.Backoff;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.southbound.backend.ApplyObserver;
@@ -8,7 +9,6 @@ import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Inspection;
-import dev.trimtab.core.southbound.backend.Pauses;
 import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.reconcile.ChangePlanner.Plan;
 import dev.trimtab.core.southbound.state.Accounting;
@@ -49,8 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Reconciler implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
-    private static final Duration RETRY_FIRST = Duration.ofMillis(200);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(10);
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
     private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
     private static final String UNCONFIRMED =
@@ -97,7 +96,7 @@ public final class Reconciler implements Runnable {
     private @Nullable Boolean arbitrates;
 
     private long session;
-    private Duration pause = RETRY_FIRST;
+    private int unanswered;
 
     /**
      * @param onApplied called after each change that the backend has confirmed
@@ -332,7 +331,7 @@ public final class Reconciler implements Runnable {
         hasRefused = false;
         hasFailed = false;
         held.confirmed(intended);
-        pause = RETRY_FIRST;
+        unanswered = 0;
         report.leftBehind(
                 plan.leftBehind(),
                 report.leftBehind().stream()
@@ -379,7 +378,7 @@ public final class Reconciler implements Runnable {
 
     private long refused(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)
             throws InterruptedException {
-        pause = RETRY_FIRST;
+        unanswered = 0;
         hasRefused = true;
         List<Backlog.Step> steps = waiting.steps();
         adapter.refused(intended, steps, refusal);
@@ -412,9 +411,7 @@ public final class Reconciler implements Runnable {
                 .addKeyValue("target", id)
                 .addKeyValue("reason", reason(reason))
                 .log("backend did not answer");
-        Duration now = pause;
-        pause = Pauses.after(pause, RETRY_MAX);
-        return now.toMillis();
+        return RETRIES.after(++unanswered).toMillis();
     }
 
     private static String reason(Exception exception) {

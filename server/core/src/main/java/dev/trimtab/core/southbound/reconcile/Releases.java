@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.reconcile;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
@@ -7,7 +8,6 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Connector;
-import dev.trimtab.core.southbound.backend.Pauses;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.StoredRecord;
@@ -38,8 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Releases implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Releases.class);
-    private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
 
     private final RecordStore store;
     private final Targets targets;
@@ -97,8 +96,8 @@ public final class Releases implements AutoCloseable {
     public void removed(TargetId target, Collection<ConnectionSettings> last) {
         if (unrecorded.putIfAbsent(target, List.copyOf(last)) == null) {
             work(target, () -> {
-                for (Duration pause = PAUSE_FIRST; !tryRecordRemoval(target); pause = Pauses.after(pause, PAUSE_MAX)) {
-                    Thread.sleep(pause);
+                for (int failures = 1; !tryRecordRemoval(target); failures++) {
+                    Thread.sleep(RETRIES.after(failures));
                 }
             });
         }
@@ -195,13 +194,13 @@ public final class Releases implements AutoCloseable {
     private void release(AdapterRecord removed) throws InterruptedException {
         var news = new Semaphore(0);
         try (Backend adapter = connector.connect(removed.target(), removed.connection(), news::release)) {
-            for (Duration pause = PAUSE_FIRST; pending(removed).isPresent(); pause = Pauses.after(pause, PAUSE_MAX)) {
+            for (int failures = 1; pending(removed).isPresent(); failures++) {
                 if (awaitsConfirmation(removed)) {
-                    pause = PAUSE_FIRST;
+                    failures = 1;
                 } else if (adapter.session() != 0 && tryTell(removed, adapter)) {
                     return;
                 }
-                if (news.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (news.tryAcquire(RETRIES.after(failures).toMillis(), TimeUnit.MILLISECONDS)) {
                     news.drainPermits();
                 }
             }
@@ -261,7 +260,7 @@ public final class Releases implements AutoCloseable {
     private void change(RecordChange change) {
         if (!store.change(List.of(change))
                 && change.value().isPresent()) { // whoever was first has removed it just as well
-            throw new Failure.Unavailable("the record " + change.key(), PAUSE_FIRST).asException();
+            throw new Failure.Unavailable("the record " + change.key(), RETRIES.first()).asException();
         }
     }
 

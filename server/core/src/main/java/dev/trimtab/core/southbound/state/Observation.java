@@ -1,10 +1,10 @@
 package dev.trimtab.core.southbound.state;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Module;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
-import dev.trimtab.core.southbound.backend.Pauses;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Observation {
     private static final Logger log = LoggerFactory.getLogger(Observation.class);
-    private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
 
     private final BackendId id;
     private final LoadedModel model;
@@ -83,10 +82,9 @@ public final class Observation {
     private void observe(Backend backend, long now) {
         try {
             // A session outlasts a wrong password, and a backend that is still starting.
-            Duration pause = PAUSE_FIRST;
+            int failures = 0;
             while (backend.session() == now && !identify(backend, now)) {
-                Thread.sleep(pause);
-                pause = Pauses.after(pause, PAUSE_MAX);
+                Thread.sleep(RETRIES.after(++failures));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

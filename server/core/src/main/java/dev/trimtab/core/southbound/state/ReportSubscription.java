@@ -1,8 +1,8 @@
 package dev.trimtab.core.southbound.state;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
-import dev.trimtab.core.southbound.backend.Pauses;
 import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.model.Path;
 import java.time.Duration;
@@ -16,8 +16,7 @@ import java.util.function.Supplier;
  * connection of their own: then it asks for them again after a pause, which gets longer while they do not last.
  */
 final class ReportSubscription {
-    private static final Duration PAUSE_FIRST = Duration.ofMillis(500);
-    private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
 
     private final Backend backend;
     private final long session;
@@ -33,24 +32,24 @@ final class ReportSubscription {
     }
 
     void begin() {
-        begin(PAUSE_FIRST);
+        begin(0);
     }
 
-    /** @param pause before the next attempt if this one does not last */
-    private void begin(Duration pause) {
+    /** @param failures how many attempts in a row did not last */
+    private void begin(int failures) {
         if (backend.session() == session) {
-            backend.follow(path, new Attempt(followers.get(), pause));
+            backend.follow(path, new Attempt(followers.get(), failures));
         }
     }
 
     private final class Attempt implements ReportListener {
         private final ReportListener follower;
-        private final Duration pause;
+        private final int failures;
         private final long begun = System.nanoTime();
 
-        Attempt(ReportListener follower, Duration pause) {
+        Attempt(ReportListener follower, int failures) {
             this.follower = follower;
-            this.pause = pause;
+            this.failures = failures;
         }
 
         @Override
@@ -62,10 +61,10 @@ final class ReportSubscription {
         public void ended(boolean refused) {
             follower.ended(refused);
             if (!refused) {
-                boolean lasted = System.nanoTime() - begun > PAUSE_MAX.toNanos();
-                Duration now = lasted ? PAUSE_FIRST : pause;
-                CompletableFuture.delayedExecutor(now.toMillis(), TimeUnit.MILLISECONDS)
-                        .execute(() -> begin(Pauses.after(now, PAUSE_MAX)));
+                boolean lasted = System.nanoTime() - begun > RETRIES.max().toNanos();
+                int now = lasted ? 1 : failures + 1;
+                CompletableFuture.delayedExecutor(RETRIES.after(now).toMillis(), TimeUnit.MILLISECONDS)
+                        .execute(() -> begin(now));
             }
         }
     }
