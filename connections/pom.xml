@@ -11,4 +11,13 @@
 
   <artifactId>trimtab-connections</artifactId>
   <name>Trimtab: credentials, TLS, HTTP clients and backoff</name>
+
+  <dependencies>
+    <dependency>
+      <!-- Writes certificates, and keys in each PEM form. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>

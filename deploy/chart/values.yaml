@@ -10,7 +10,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Names of existing secrets. deploy/make-secrets.sh makes all three. Keys are PKCS#8.
+# Names of existing secrets. deploy/make-secrets.sh makes all three.
 secrets:
   # data.key: encrypts all data. Default: NAME-data-key
   dataKey: ""

@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.identity.Account;
@@ -150,7 +151,7 @@ final class Services implements AutoCloseable {
                         southbound::drives,
                         clock,
                         functions(host),
-                        new CredentialFiles(config.credentials())),
+                        Credentials.below(config.credentials())),
                 models,
                 authorizer);
         var gitOps = GitOps.of(new GitOps.Parts(
@@ -176,7 +177,7 @@ final class Services implements AutoCloseable {
                         changeSets,
                         workflows,
                         standby.supervisor(),
-                        new CredentialFiles(config.credentials()),
+                        Credentials.below(config.credentials()),
                         clock)));
         southbound.observe(telemetry.applyObserver());
         return new Edges(

@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.connections.CertifiedKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,7 +8,6 @@ import dev.trimtab.api.cluster.NodeCommand;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
-import dev.trimtab.store.tls.PemTls;
 import dev.trimtab.store.tls.TestCertificate;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
@@ -200,7 +200,7 @@ class ClusterForwardingTest {
             var forged = new Metadata();
             forged.put(
                     Metadata.Key.of("trimtab-sender-certificate-bin", Metadata.BINARY_BYTE_MARSHALLER),
-                    PemTls.read(robot.certificate(), robot.key())
+                    CertifiedKey.read(robot.certificate(), robot.key())
                             .chain()
                             .getFirst()
                             .getEncoded());

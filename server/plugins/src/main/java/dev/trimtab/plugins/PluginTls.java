@@ -1,5 +1,8 @@
 package dev.trimtab.plugins;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Tls;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
@@ -10,14 +13,19 @@ import java.nio.file.Path;
  *
  * @param authorities those whose certificates plugin hosts must have
  * @param certificate the chain that the server shows
- * @param key its PKCS#8 key
+ * @param key its key
  */
 public record PluginTls(Path authorities, Path certificate, Path key) {
     /** Reads the files. */
     ChannelCredentials credentials() throws IOException {
-        return TlsChannelCredentials.newBuilder()
-                .trustManager(authorities.toFile())
-                .keyManager(certificate.toFile(), key.toFile())
-                .build();
+        try {
+            CertifiedKey own = CertifiedKey.read(certificate, key);
+            return TlsChannelCredentials.newBuilder()
+                    .trustManager(Tls.trusting(authorities).trustManager())
+                    .keyManager(Tls.renewing(() -> own))
+                    .build();
+        } catch (CredentialsException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

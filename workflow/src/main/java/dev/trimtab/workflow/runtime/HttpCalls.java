@@ -1,5 +1,11 @@
 package dev.trimtab.workflow.runtime;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.net.URLEncoder;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Login;
+import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -42,27 +48,21 @@ final class HttpCalls implements AutoCloseable {
     /** The request is sent again after the next start. */
     private static final Failure STOPS = new Failure.Unavailable("the server", Duration.ofSeconds(1));
 
-    private static final Login ANONYMOUS = new Login("", "", false, Optional.empty());
+    private static final String MASK = "********";
 
     private final Definitions definitions;
-    private final Login.Source logins;
+    private final Credentials.Source logins;
     private final ObjectMapper json = new ObjectMapper();
-    private final HttpClient client = builder().build();
+    private final HttpClients clients = new HttpClients();
     private volatile boolean closed;
 
     /** An answer in which the credentials of the request are masked. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Response(int status, Map<String, List<String>> headers, byte[] body) {}
 
-    HttpCalls(Definitions definitions, Login.Source logins) {
+    HttpCalls(Definitions definitions, Credentials.Source logins) {
         this.definitions = definitions;
         this.logins = logins;
-    }
-
-    private static HttpClient.Builder builder() {
-        return HttpClient.newBuilder()
-                .connectTimeout(Duration.ofSeconds(10))
-                .followRedirects(HttpClient.Redirect.NEVER);
     }
 
     /**
@@ -84,31 +84,34 @@ final class HttpCalls implements AutoCloseable {
     Response exchange(Effect.Request request, String key) throws ProblemException {
         Login login = login(request);
         HttpRequest http = http(request, key, login);
-        Optional<HttpClient> own =
-                login.tls().map(tls -> builder().sslContext(tls).build());
-        CompletableFuture<HttpResponse<byte[]>> answer =
-                own.orElse(client).sendAsync(http, BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX));
         try {
-            return redacted(answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS), login);
+            return redacted(clients.send(http, login.tls(), TIMEOUT, BYTES_MAX), login);
         } catch (TimeoutException _) {
-            answer.cancel(true);
             throw failed(504, request, "the answer took longer than " + TIMEOUT.toSeconds() + " s");
-        } catch (ExecutionException e) {
+        } catch (IOException e) {
             if (closed) {
                 throw STOPS.asException();
             }
-            throw failed(
-                    503,
-                    request,
-                    "there is no answer of at most " + BYTES_MAX + " bytes: "
-                            + login.redact(String.valueOf(e.getCause())));
+            throw failed(503, request, "there is no answer of at most " + BYTES_MAX + " bytes: " + redact(e.toString(), login));
         } catch (InterruptedException _) {
-            answer.cancel(true);
             Thread.currentThread().interrupt();
             throw STOPS.asException();
-        } finally {
-            own.ifPresent(HttpClient::shutdownNow);
         }
+    }
+
+    /** Masks the secret where an answer repeats it: as it is, or encoded for JSON, a URL or the header. */
+    private static String redact(String text, Login login) {
+        String secret = login.secret();
+        if (secret.isEmpty()) {
+            return text;
+        }
+        String basic = Login.basic(login.username(), secret).replace("=", "");
+        String redacted = text;
+        for (String form : List.of(basic, secret, URLEncoder.encode(secret, StandardCharsets.UTF_8))) {
+            String inJson = new String(JsonStringEncoder.getInstance().quoteAsString(form));
+            redacted = redacted.replace(inJson.replace("/", "\\/"), MASK).replace(inJson, MASK).replace(form, MASK);
+        }
+        return redacted;
     }
 
     private static Response redacted(HttpResponse<byte[]> response, Login login) {
@@ -116,15 +119,19 @@ final class HttpCalls implements AutoCloseable {
         response.headers()
                 .map()
                 .forEach((name, values) ->
-                        headers.put(name, values.stream().map(login::redact).toList()));
+                        headers.put(name, values.stream().map(value -> redact(value, login)).toList()));
         String bytes = new String(response.body(), StandardCharsets.ISO_8859_1); // keeps every byte; secrets are ASCII
-        return new Response(response.statusCode(), headers, login.redact(bytes).getBytes(StandardCharsets.ISO_8859_1));
+        return new Response(response.statusCode(), headers, redact(bytes, login).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** @throws ProblemException if the request may not be sent, or its credentials cannot be read */
     Login login(Effect.Request request) throws ProblemException {
         requireAllowed(request);
-        return request.credentials() == null ? ANONYMOUS : logins.read(request.credentials());
+        try {
+            return request.credentials() == null ? Login.ANONYMOUS : Login.of(logins.named(request.credentials()));
+        } catch (CredentialsException e) {
+            throw new ProblemException(Problem.standard("configuration", 400, e.getMessage()));
+        }
     }
 
     /** @throws ProblemException if its host may not be called, or may not get its credentials */
@@ -168,6 +175,7 @@ final class HttpCalls implements AutoCloseable {
         try {
             JsonNode body = request.body();
             HttpRequest.Builder http = HttpRequest.newBuilder(uri(request))
+.version(HttpClient.Version.HTTP_2)
                     .method(
                             request.method(),
                             body == null || body.isNull()
@@ -228,6 +236,6 @@ final class HttpCalls implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        client.shutdownNow();
+        clients.close();
     }
 }

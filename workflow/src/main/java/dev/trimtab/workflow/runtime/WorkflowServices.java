@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.Targets;
@@ -24,7 +25,7 @@ public record WorkflowServices(
         Predicate<TargetId> backends,
         InstantSource clock,
         Map<String, StepFunction> functions,
-        Login.Source logins) {
+        Credentials.Source logins) {
 
     /** Without functions and credentials. */
     public WorkflowServices(
@@ -34,7 +35,7 @@ public record WorkflowServices(
             ReadService reads,
             Predicate<TargetId> backends,
             InstantSource clock) {
-        this(store, targets, transactions, reads, backends, clock, Map.of(), Login.Source.NONE);
+        this(store, targets, transactions, reads, backends, clock, Map.of(), Credentials.Source.NONE);
     }
 
     dev.trimtab.core.store.Outcomes outcomes() {

@@ -1,5 +1,6 @@
 package dev.trimtab.api.cluster;
 
+import dev.trimtab.connections.HttpClients;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -56,12 +57,7 @@ public final class NodeClient implements AutoCloseable {
     /** The same with another timeout for asking a node how it is. */
     public NodeClient(ClusterTls tls, Duration quick) {
         this.quick = quick;
-        this.http = HttpClient.newBuilder()
-                .sslContext(tls.context())
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
+        this.http = HttpClients.createDirect(CONNECT_TIMEOUT, tls.context());
     }
 
     /** Sends a command and waits for its answer; throws {@link ClusterException} if there is none. */

@@ -1,6 +1,6 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.store.tls.PemTls;
+import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.store.tls.TlsFiles;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
@@ -64,8 +64,8 @@ final class ServerTls implements AutoCloseable {
         return manager;
     }
 
-    private static void use(AdvancedTlsX509KeyManager manager, PemTls tls) {
-        manager.updateIdentityCredentials(tls.chain().toArray(X509Certificate[]::new), tls.key());
+    private static void use(AdvancedTlsX509KeyManager manager, CertifiedKey tls) {
+        manager.updateIdentityCredentials(tls.certificates(), tls.key());
     }
 
     private AdvancedTlsX509TrustManager trust(Path authorities) throws IOException, GeneralSecurityException {

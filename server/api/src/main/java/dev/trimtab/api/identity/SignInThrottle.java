@@ -1,5 +1,6 @@
 package dev.trimtab.api.identity;
 
+import dev.trimtab.connections.Backoff;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.trimtab.engine.failure.Failure;
@@ -18,6 +19,7 @@ public final class SignInThrottle {
     static final int FREE_ATTEMPTS = 5;
     static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
     static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(15);
+    private static final Backoff WAITS = new Backoff(Duration.ofSeconds(1), LONGEST_WAIT);
     private static final int NAMES_MAX = 10_000;
 
     private final InstantSource clock;
@@ -25,11 +27,7 @@ public final class SignInThrottle {
 
     private record Attempts(int failed, Instant last) {
         Instant nextAt() {
-            if (failed < FREE_ATTEMPTS) {
-                return last;
-            }
-            long seconds = 1L << Math.min(failed - FREE_ATTEMPTS, 6);
-            return last.plusSeconds(Math.min(seconds, LONGEST_WAIT.toSeconds()));
+            return failed < FREE_ATTEMPTS ? last : last.plus(WAITS.withoutJitter(failed - FREE_ATTEMPTS + 1));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.api.oidc;
 
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.api.identity.CredentialVerifier;
 import dev.trimtab.core.store.RecordStore;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public record OpenIdConnect(SignIns signIns, List<CredentialVerifier> verifiers)
                 var signIns = new SignIns(client, sessions, SignInSeal.of(store, clock), clock);
                 return new OpenIdConnect(signIns, List.of(sessions, tokens));
             };
-        } catch (IOException e) {
+        } catch (IOException | CredentialsException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }
     }

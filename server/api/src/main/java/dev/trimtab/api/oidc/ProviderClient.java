@@ -1,5 +1,8 @@
 package dev.trimtab.api.oidc;
 
+import java.nio.file.Path;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CredentialFile;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
 import com.nimbusds.oauth2.sdk.ErrorObject;
@@ -69,8 +72,8 @@ final class ProviderClient {
         }
     }
 
-    /** @throws IOException if the file with the client's secret cannot be read */
-    ProviderClient(OidcSettings settings, Provider provider, ProviderHttp http) throws IOException {
+    /** @throws CredentialsException if the file with the client's secret cannot be read */
+    ProviderClient(OidcSettings settings, Provider provider, ProviderHttp http) {
         this.provider = provider;
         this.http = http;
         this.id = new ClientID(settings.client());
@@ -79,7 +82,7 @@ final class ProviderClient {
                 : Optional.of(new ClientSecretBasic(
                         id,
                         new Secret(
-                                Files.readString(settings.clientSecret().get()).strip())));
+                                CredentialFile.read(settings.clientSecret().get()).text())));
         this.scope = Scope.parse(settings.scopes());
     }
 

@@ -1,5 +1,7 @@
 package dev.trimtab.api.policy;
 
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.HttpClients;
 import com.bisnode.opa.client.OpaConfiguration;
 import com.bisnode.opa.client.query.OpaQueryApi;
 import com.bisnode.opa.client.query.OpaQueryClient;
@@ -46,14 +48,13 @@ final class OpaServer implements PolicyEngine {
     }
 
     private static OpaRestClient client(OpaSettings settings) {
-        HttpClient.Builder http = HttpClient.newBuilder().connectTimeout(settings.timeout());
-        settings.tls().ifPresent(http::sslContext);
-        return new OpaRestClient(new OpaConfiguration(settings.url().toString()), http.build(), JSON) {
+        HttpClient http = HttpClients.create(settings.timeout(), settings.tls());
+        return new OpaRestClient(new OpaConfiguration(settings.url().toString()), http, JSON) {
             @Override
             public HttpRequest.Builder getBasicRequestBuilder(String endpoint) {
                 HttpRequest.Builder request = super.getBasicRequestBuilder(endpoint);
                 settings.token()
-                        .ifPresent(file -> request.header("Authorization", "Bearer " + OpaSettings.token(file)));
+                        .ifPresent(file -> request.header("Authorization", "Bearer " + CredentialFile.read(file).token()));
                 return request;
             }
         };

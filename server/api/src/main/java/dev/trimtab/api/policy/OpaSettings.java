@@ -1,5 +1,7 @@
 package dev.trimtab.api.policy;
 
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Tls;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,21 +24,9 @@ public record OpaSettings(URI url, Duration timeout, Duration keptFor, Optional<
         this(url, timeout, keptFor, Optional.empty(), Optional.empty());
     }
 
-    /**
-     * The token in a file.
-     *
-     * @throws IllegalStateException if there is none; the message has nothing of the content
-     */
-    public static String token(Path file) {
-        try {
-            String token = Files.readString(file).strip();
-            if (!token.matches("[!-~]{1,16384}")) {
-                throw new IllegalStateException(
-                        "the file " + file + " does not hold one token of 1 to 16384 ASCII characters without spaces");
-            }
-            return token;
-        } catch (IOException e) {
-            throw new IllegalStateException("the token in " + file + " cannot be read: " + e, e);
-        }
+    /** The value for {@link #tls()}. */
+    public static Optional<SSLContext> tls(Optional<Path> authorities, Optional<CertifiedKey> own) {
+        Tls trust = authorities.map(Tls::trusting).orElse(Tls.DEFAULT);
+        return own.map(trust::showing).orElse(trust).ownContext();
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest;
 
+import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.api.audit.AuditLog;
@@ -59,7 +60,6 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
-import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
@@ -175,7 +175,7 @@ final class RestFixture implements AutoCloseable {
                         changeSets,
                         workflows,
                         supervisor,
-                        Login.Source.NONE,
+                        Credentials.Source.NONE,
                         clock));
         var services = new RestServices(
                 identities,

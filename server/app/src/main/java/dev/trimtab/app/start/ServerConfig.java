@@ -1,5 +1,9 @@
 package dev.trimtab.app.start;
 
+import static dev.trimtab.connections.Tls.trusting;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.api.audit.AuditSettings;
 import dev.trimtab.api.identity.ClientCertificates;
 import dev.trimtab.api.instruments.TelemetrySettings;
@@ -17,9 +21,7 @@ import dev.trimtab.plugins.PluginBounds;
 import dev.trimtab.plugins.PluginConfig;
 import dev.trimtab.plugins.PluginTls;
 import dev.trimtab.southbound.adapter.AdapterConfig;
-import dev.trimtab.store.node.ClientTls;
 import dev.trimtab.store.node.ClusterSettings;
-import dev.trimtab.store.tls.PemTls;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,7 +204,11 @@ public record ServerConfig(
      * @throws StartException in one sentence, for a wrong or unknown setting
      */
     public static ServerConfig parse(Map<String, String> values) {
-        return parse(new Settings(values));
+        try {
+            return parse(new Settings(values));
+        } catch (CredentialsException e) {
+            throw new StartException(e.getMessage(), e);
+        }
     }
 
     private static ServerConfig parse(Settings settings) {
@@ -392,7 +398,7 @@ public record ServerConfig(
                 throw new StartException("settings tls-certificate and tls-key go together; one is missing");
             }
             var tls = new Tls(readable("tls-certificate", certificate), readable("tls-key", key));
-            PemTls.read(tls.certificate(), tls.key()); // finds out now what is wrong with them
+            CertifiedKey.readValid(tls.certificate(), tls.key()); // finds out now what is wrong with them
             return Optional.of(tls);
         }
 
@@ -418,7 +424,7 @@ public record ServerConfig(
                     file("oidc-client-secret"),
                     text("oidc-groups-claim", "groups"),
                     text("oidc-name-claim", "preferred_username"),
-                    file("oidc-authorities").map(file -> ClientTls.context(Optional.of(file), Optional.empty())),
+                    file("oidc-authorities").map(file -> trusting(file).context()),
                     scopes("oidc-scopes"));
             if (issuer == null && values.keySet().stream().anyMatch(key -> key.startsWith("oidc-"))) {
                 throw new StartException("setting oidc-issuer is missing, and the other settings of oidc need it");
@@ -481,13 +487,8 @@ public record ServerConfig(
             if (certificate.isPresent() != key.isPresent()) {
                 throw new StartException("settings opa-certificate and opa-key go together; one is missing");
             }
-            try {
-                var _ = token.map(OpaSettings::token); // finds out now what is wrong with it
-            } catch (IllegalStateException e) {
-                throw new StartException("setting opa-token: " + e.getMessage(), e);
-            }
-            Optional<PemTls> own = certificate.map(file -> PemTls.read(file, key.orElseThrow()));
-            Optional<SSLContext> tls = hasTls ? Optional.of(ClientTls.context(authorities, own)) : Optional.empty();
+            var _ = token.map(file -> CredentialFile.read(file).token()); // finds out now what is wrong with it
+            Optional<SSLContext> tls = OpaSettings.tls(authorities, certificate.map(file -> CertifiedKey.readValid(file, key.orElseThrow())));
             return Optional.of(new OpaSettings(address, timeout, keptFor, token, tls));
         }
 

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.adapter;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import com.google.common.net.InetAddresses;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -100,11 +102,11 @@ final class ListedAccess implements Access {
                                 : one.equals(name))) {
             throw refusal("credentials", name);
         }
-        Path folder = credentials.resolve(name);
-        if (!Files.isDirectory(folder)) {
-            throw new BackendRefusedException("the server's folder of credentials has no folder " + name);
+        try {
+            return Credentials.folder(credentials, name);
+        } catch (CredentialsException e) {
+            throw new BackendRefusedException(e.getMessage());
         }
-        return folder;
     }
 
     private static BackendRefusedException refusal(String list, String value) {

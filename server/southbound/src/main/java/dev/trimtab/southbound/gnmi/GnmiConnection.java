@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
+import java.time.Duration;
+import dev.trimtab.connections.Backoff;
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
@@ -23,9 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GnmiConnection implements AutoCloseable {
     /** gRPC's own back-off goes up to two minutes; a backend that is back should not wait that long. */
-    private static final long RETRY_MILLIS = 1000;
-
-    private static final long RETRY_MILLIS_MAX = 5000;
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
     private final Dialer dialer;
     private final Runnable onSession;
@@ -142,7 +142,7 @@ final class GnmiConnection implements AutoCloseable {
     /** A channel does not tell why it failed; a call does. */
     private void askWhy(ManagedChannel failed, String place) {
         var call = gNMIGrpc.newFutureStub(failed)
-                .withDeadlineAfter(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(RETRIES.first())
                 .capabilities(CapabilityRequest.getDefaultInstance());
         Futures.addCallback(
                 call,
@@ -169,7 +169,7 @@ final class GnmiConnection implements AutoCloseable {
     }
 
     private synchronized long pause() {
-        return Math.min(RETRY_MILLIS * Math.max(1, tries), RETRY_MILLIS_MAX);
+        return RETRIES.after(tries).toMillis();
     }
 
     private void endReports() {

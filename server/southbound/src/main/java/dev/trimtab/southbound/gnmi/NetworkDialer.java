@@ -1,5 +1,9 @@
 package dev.trimtab.southbound.gnmi;
 
+import javax.net.ssl.SSLException;
+import io.grpc.Metadata;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.target.ConnectionSettings;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
@@ -29,7 +33,7 @@ final class NetworkDialer implements Dialer {
     private final TlsContexts contexts;
     private final int messageBytesMax;
     private final Executor reports;
-    private final @Nullable Credentials credentials;
+    private final Credentials.Source source;
 
     /**
      * A dialer.
@@ -43,8 +47,7 @@ final class NetworkDialer implements Dialer {
         this.settings = settings;
         this.contexts = contexts;
         this.messageBytesMax = messageBytesMax;
-        String name = settings.security().credentials();
-        this.credentials = name == null ? null : new Credentials(name, folder.resolve(name));
+        this.source = Credentials.below(folder);
     }
 
     @Override
@@ -75,18 +78,48 @@ final class NetworkDialer implements Dialer {
         if (!settings.security().tls()) {
             return builder.usePlaintext();
         }
-        Credentials.Pem pem = credentials == null ? Credentials.Pem.NONE : credentials.pem();
-        builder.sslContext(contexts.of(credentials == null ? "" : credentials.name(), pem));
         if (settings.security().name() != null) {
             builder.overrideAuthority(settings.security().name());
         }
-        if (credentials != null) {
-            credentials.login(); // says now what is wrong with the files
-            if (pem.authority() != null) { // also without a password: there may be one later
-                builder.intercept(new Login(credentials));
+        try {
+            String name = settings.security().credentials();
+            Credentials credentials = name == null ? null : source.named(name);
+            TlsContexts.Made tls = contexts.of(credentials);
+            if (credentials != null) {
+                login(credentials); // says now what is wrong with the files
+                if (tls.hasAuthority()) { // also without a password: there may be one later
+                    builder.intercept(new Login(credentials));
+                }
             }
+            return builder.sslContext(tls.context());
+        } catch (IllegalArgumentException | SSLException e) {
+            throw new DialException(String.valueOf(e.getMessage()));
         }
-        return builder;
+    }
+
+    /**
+     * What each call says about who asks. Whoever may configure targets chooses the address, so a secret goes only to a backend whose
+     * certificate the same credentials' CA has signed.
+     */
+    private static Metadata login(Credentials credentials) {
+        String username = credentials.line("username");
+        String password = credentials.line("password");
+        String token = credentials.line("token");
+        if (username.isEmpty() != password.isEmpty()) {
+            throw credentials.problem("username and password go together; one is missing");
+        }
+        var login = new Metadata();
+        if (!username.isEmpty()) {
+            login.put(Metadata.Key.of("username", Metadata.ASCII_STRING_MARSHALLER), username);
+            login.put(Metadata.Key.of("password", Metadata.ASCII_STRING_MARSHALLER), password);
+        }
+        if (!token.isEmpty()) {
+            login.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
+        }
+        if (!login.keys().isEmpty() && !credentials.has("ca.crt")) {
+            throw credentials.problem("a password or a token needs a ca.crt beside it: it is sent to nobody else");
+        }
+        return login;
     }
 
     @Override
@@ -110,8 +143,8 @@ final class NetworkDialer implements Dialer {
         @Override
         public void applyRequestMetadata(RequestInfo request, Executor executor, MetadataApplier applier) {
             try {
-                applier.apply(credentials.login());
-            } catch (DialException e) {
+                applier.apply(login(credentials));
+            } catch (CredentialsException e) {
                 applier.fail(Status.UNAUTHENTICATED.withDescription(e.getMessage()));
             }
         }

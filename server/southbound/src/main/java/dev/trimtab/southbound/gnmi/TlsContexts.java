@@ -1,5 +1,13 @@
 package dev.trimtab.southbound.gnmi;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.List;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Tls;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.Credentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
@@ -14,35 +22,33 @@ import javax.net.ssl.SSLException;
 final class TlsContexts {
     private final Map<String, Made> made = new ConcurrentHashMap<>();
 
-    private record Made(Credentials.Pem pem, SslContext context) {}
+    /**
+     * @param files the texts that it was made of; to compare them is cheaper than to parse them
+     * @param hasAuthority whether only the credentials' own {@code ca.crt} is trusted
+     */
+    record Made(List<Optional<String>> files, boolean hasAuthority, SslContext context) {}
 
-    /** @param name of the folder that the files are in; empty for none */
-    SslContext of(String name, Credentials.Pem pem) throws DialException {
+    /** @param credentials null for none */
+    Made of(@Nullable Credentials credentials) throws SSLException {
+        String name = credentials == null ? "" : credentials.name();
+        List<Optional<String>> files = credentials == null
+                ? List.of()
+                : Stream.of("ca.crt", "tls.crt", "tls.key").map(file -> credentials.files().apply(file).map(CredentialFile::text)).toList();
         Made present = made.get(name);
-        if (present == null || !present.pem().equals(pem)) {
-            present = new Made(pem, make(name, pem));
+        if (present == null || !present.files().equals(files)) {
+            Tls tls = credentials == null ? Tls.DEFAULT : credentials.tls();
+            present = new Made(files, !tls.trusted().isEmpty(), context(tls));
             made.put(name, present);
         }
-        return present.context();
+        return present;
     }
 
-    private static SslContext make(String name, Credentials.Pem pem) throws DialException {
+    private static SslContext context(Tls tls) throws SSLException {
         SslContextBuilder context = GrpcSslContexts.forClient();
-        try {
-            if (pem.authority() != null) {
-                context.trustManager(stream(pem.authority()));
-            }
-            if (pem.certificate() != null && pem.key() != null) {
-                context.keyManager(stream(pem.certificate()), stream(pem.key()));
-            }
-            return context.build();
-        } catch (IllegalArgumentException | SSLException e) {
-            throw new DialException("credentials '" + name
-                    + "': ca.crt and tls.crt must have certificates as PEM, tls.key its private key as PKCS#8");
+        if (!tls.trusted().isEmpty()) {
+            context.trustManager(tls.trusted());
         }
-    }
-
-    private static InputStream stream(String text) {
-        return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+        CertifiedKey own = tls.own();
+        return (own == null ? context : context.keyManager(own.key(), own.chain())).build();
     }
 }

@@ -1,7 +1,9 @@
 package dev.trimtab.store.node;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Tls;
 import dev.trimtab.core.start.StartException;
-import dev.trimtab.store.tls.PemTls;
 import dev.trimtab.store.tls.TlsFiles;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import java.security.GeneralSecurityException;
@@ -21,17 +23,16 @@ public final class ClusterTls {
     public ClusterTls(ClusterSettings.Certificates certificates) {
         this.files = new TlsFiles("cluster", certificates.certificate(), certificates.key());
         use(files.read());
-        this.trust = ClientTls.trusting(certificates.authorities())[0];
         try {
-            this.context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
-        } catch (GeneralSecurityException e) {
-            throw new StartException("the cluster's certificate and key cannot be used: " + e.getMessage(), e);
+            this.trust = Tls.trusting(certificates.authorities()).trustManager();
+        } catch (CredentialsException e) {
+            throw new StartException(e.getMessage(), e);
         }
+        this.context = Tls.context(new KeyManager[] {keys}, new TrustManager[] {trust});
     }
 
-    private void use(PemTls own) {
-        keys.updateIdentityCredentials(own.chain().toArray(X509Certificate[]::new), own.key());
+    private void use(CertifiedKey own) {
+        keys.updateIdentityCredentials(own.certificates(), own.key());
     }
 
     /** New connections get a certificate that was renewed. */

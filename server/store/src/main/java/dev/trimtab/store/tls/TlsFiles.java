@@ -1,5 +1,8 @@
 package dev.trimtab.store.tls;
 
+import dev.trimtab.core.start.StartException;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.CertifiedKey;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -21,7 +24,7 @@ public final class TlsFiles {
     /** Takes what is new into use. */
     @FunctionalInterface
     public interface Use {
-        void take(PemTls renewed) throws Exception;
+        void take(CertifiedKey renewed) throws Exception;
     }
 
     /** @param edge what the server speaks, for the log */
@@ -38,13 +41,17 @@ public final class TlsFiles {
     /**
      * What the files hold now.
      *
-     * @throws StartException as {@link PemTls#read}
+     * @throws StartException as {@link CertifiedKey#readValid}
      */
-    public PemTls read() {
+    public CertifiedKey read() {
         List<Long> now = times();
-        PemTls read = PemTls.read(certificate, key);
-        written = now;
-        return read;
+        try {
+            CertifiedKey read = CertifiedKey.readValid(certificate, key);
+            written = now;
+            return read;
+        } catch (CredentialsException e) {
+            throw new StartException(e.getMessage(), e);
+        }
     }
 
     /** Reads the files again if one has changed. What cannot be used, such as a certificate whose key is still to come, is tried again. */
@@ -54,7 +61,7 @@ public final class TlsFiles {
             return;
         }
         try {
-            use.take(PemTls.read(certificate, key));
+            use.take(CertifiedKey.readValid(certificate, key));
             written = now;
             log.atInfo()
                     .addKeyValue("edge", edge)

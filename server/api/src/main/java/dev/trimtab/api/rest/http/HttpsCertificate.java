@@ -1,7 +1,8 @@
 package dev.trimtab.api.rest.http;
 
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.Tls;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.store.tls.PemTls;
 import dev.trimtab.store.tls.TlsFiles;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,7 +23,7 @@ public final class HttpsCertificate implements AutoCloseable {
     /** @throws dev.trimtab.core.start.StartException when the files cannot be used */
     public HttpsCertificate(ServerConfig.Tls files) {
         this.files = new TlsFiles("REST", files.certificate(), files.key());
-        jetty.setSslContext(this.files.read().context());
+        jetty.setSslContext(Tls.DEFAULT.showing(this.files.read()).context());
         jetty.setCipherComparator(HTTP2Cipher.COMPARATOR);
     }
 
@@ -40,8 +41,8 @@ public final class HttpsCertificate implements AutoCloseable {
         files.look(this::use);
     }
 
-    private void use(PemTls renewed) throws Exception {
-        SSLContext context = renewed.context();
+    private void use(CertifiedKey renewed) throws Exception {
+        SSLContext context = Tls.DEFAULT.showing(renewed).context();
         jetty.reload(same -> same.setSslContext(context));
     }
 

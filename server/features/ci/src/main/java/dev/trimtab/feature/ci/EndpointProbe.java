@@ -1,5 +1,6 @@
 package dev.trimtab.feature.ci;
 
+import dev.trimtab.connections.HttpClients;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -63,7 +64,7 @@ public record EndpointProbe(Function<TargetId, Access> access) implements StepFu
     /** Why there is no answer; empty if there is one. */
     private static Optional<String> ask(HttpRequest request) {
         HttpClient client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+                HttpClients.create(TIMEOUT, Optional.empty());
         try {
             int status = client.send(request, BodyHandlers.ofInputStream()).statusCode();
             return status < 500 ? Optional.empty() : Optional.of("the status is " + status);

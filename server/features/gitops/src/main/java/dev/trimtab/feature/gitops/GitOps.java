@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.api.policy.RestoredBindings;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -251,11 +253,9 @@ public final class GitOps implements AutoCloseable {
 
     private Optional<String> webhookSecret(String folder) {
         try {
-            return Optional.of(Files.readString(
-                                    services.credentials().resolve(folder).resolve("webhook-secret"))
-                            .strip())
-                    .filter(text -> !text.isEmpty());
-        } catch (IOException _) {
+            String secret = Credentials.below(services.credentials()).named(folder).text("webhook-secret");
+            return Optional.of(secret).filter(text -> !text.isEmpty());
+        } catch (CredentialsException _) {
             return Optional.empty();
         }
     }

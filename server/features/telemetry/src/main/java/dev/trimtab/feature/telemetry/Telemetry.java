@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry;
 
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.metrics.Metrics;
 import dev.trimtab.api.metrics.Samples;
@@ -13,7 +14,6 @@ import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.feature.loops.Loops;
 import dev.trimtab.feature.telemetry.dial.Dials;
-import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -36,7 +36,7 @@ public final class Telemetry implements AutoCloseable {
             ChangeSets changeSets,
             Workflows workflows,
             Supervisor supervisor,
-            Login.Source logins,
+            Credentials.Source logins,
             InstantSource clock) {}
 
     /** The guard rails are in force on return. The transaction service has to be started. */

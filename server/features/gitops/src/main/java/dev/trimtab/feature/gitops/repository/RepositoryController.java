@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.repository;
 
+import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
@@ -44,6 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RepositoryController implements Controller {
     private static final Logger log = LoggerFactory.getLogger(RepositoryController.class);
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
     /** Time between two samples, and so between two pushes. */
     private static final Duration TICK = Duration.ofSeconds(1);
 
@@ -195,7 +197,7 @@ public final class RepositoryController implements Controller {
             log.atWarn().addKeyValue("repository", repository.name()).log(reason);
         }
         error = reason;
-        Duration pause = Duration.ofSeconds(1L << Math.min(failures++, 6));
+        Duration pause = RETRIES.after(++failures);
         nextPoll = services.clock().instant().plus(Collections.min(List.of(pause, repository.pollInterval())));
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.WriteCheck;
@@ -13,7 +14,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
-import dev.trimtab.workflow.runtime.Login;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -65,7 +65,7 @@ public final class Dials implements AutoCloseable {
 
     public record Point(Instant time, double value) {}
 
-    public Dials(Targets targets, Login.Source logins, InstantSource clock) {
+    public Dials(Targets targets, Credentials.Source logins, InstantSource clock) {
         this.section = Bindings.section(targets);
         this.targets = targets;
         this.prometheus = new Prometheus(logins);

@@ -1,12 +1,14 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Login;
+import dev.trimtab.connections.Credentials;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.workflow.ProblemException;
-import dev.trimtab.workflow.runtime.Login;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -29,8 +31,8 @@ final class Prometheus implements AutoCloseable {
     private static final int ANSWER_BYTES_MAX = 32 << 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Login.Source logins;
-    private @Nullable HttpClient plain;
+    private final Credentials.Source logins;
+    private final HttpClients clients = new HttpClients();
 
     /** There are no series. */
     static final class QueryException extends Exception {
@@ -47,7 +49,7 @@ final class Prometheus implements AutoCloseable {
         }
     }
 
-    Prometheus(Login.Source logins) {
+    Prometheus(Credentials.Source logins) {
         this.logins = logins;
     }
 
@@ -96,60 +98,24 @@ final class Prometheus implements AutoCloseable {
             var request = HttpRequest.newBuilder(URI.create(source.url() + "/api/v1/" + resource))
                     .header("Content-Type", "application/x-www-form-urlencoded")
                     .POST(HttpRequest.BodyPublishers.ofString(form));
-            Optional<Login> login =
-                    source.credentials().isEmpty() ? Optional.empty() : Optional.of(logins.read(source.credentials()));
-            login.flatMap(Login::authorization).ifPresent(value -> request.header("Authorization", value));
-            Optional<SSLContext> tls = login.flatMap(Login::tls);
-            if (tls.isEmpty()) {
-                return send(plain(), request.build(), source.timeout());
-            }
-            // The files are read anew each time, so that renewed ones are used at once.
-            HttpClient own = builder().sslContext(tls.get()).build();
-            try {
-                return send(own, request.build(), source.timeout());
-            } finally {
-                own.shutdownNow();
-            }
-        } catch (ProblemException | IllegalArgumentException e) {
+            Login login = source.credentials().isEmpty() ? Login.ANONYMOUS : Login.of(logins.named(source.credentials()));
+            login.authorization().ifPresent(value -> request.header("Authorization", value));
+            return clients.send(request.build(), login.tls(), source.timeout(), ANSWER_BYTES_MAX);
+        } catch (IllegalArgumentException e) {
             throw new QueryException(false, String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private static HttpClient.Builder builder() {
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    }
-
-    /** Made when it is needed first: most servers have no dials. */
-    private synchronized HttpClient plain() {
-        if (plain == null) {
-            plain = builder().build();
-        }
-        return plain;
-    }
-
-    /** The timeout is for the whole answer; that of a request ends with the headers. */
-    private static HttpResponse<byte[]> send(HttpClient http, HttpRequest request, Duration timeout)
-            throws QueryException {
-        var answer = http.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
-        try {
-            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            String reason = e.getCause() instanceof ConnectException ? "it takes no connections" : e.getMessage();
+        } catch (IOException e) {
+            String reason = e instanceof ConnectException ? "it takes no connections" : e.toString();
             throw new QueryException(false, "Prometheus does not answer: " + reason, e);
         } catch (TimeoutException e) {
-            throw new QueryException(false, "Prometheus does not answer within " + timeout.toSeconds() + " s", e);
+            throw new QueryException(false, "Prometheus does not answer within " + source.timeout().toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new QueryException(false, "the server stops", e);
-        } finally {
-            answer.cancel(true);
         }
     }
 
     @Override
-    public synchronized void close() {
-        if (plain != null) {
-            plain.shutdownNow();
-        }
+    public void close() {
+        clients.close();
     }
 }
