@@ -1,11 +1,9 @@
 package dev.trimtab.client;
 
-import javax.net.ssl.TrustManager;
-import java.util.Optional;
-import dev.trimtab.connections.HttpClients;
-import dev.trimtab.connections.Tls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -28,11 +26,13 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.zip.ZipFile;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 
 /** Sends requests to one server or the nodes of one cluster, in the name of whoever the token was issued to. Thread-safe. */
 public final class ApiClient implements AutoCloseable {
@@ -72,7 +72,8 @@ public final class ApiClient implements AutoCloseable {
         boolean hasTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
         this.token = token;
         // Without TLS nobody is trusted: to read whom the JDK trusts takes a fifth of a second.
-        http = HttpClients.create(CONNECT_TIMEOUT, Optional.of(hasTls ? tls.context() : Tls.context(null, new TrustManager[0])));
+        http = HttpClients.create(
+                CONNECT_TIMEOUT, Optional.of(hasTls ? tls.context() : Tls.context(null, new TrustManager[0])));
     }
 
     /**

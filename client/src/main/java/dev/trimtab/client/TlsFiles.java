@@ -1,30 +1,11 @@
 package dev.trimtab.client;
 
-import java.security.NoSuchAlgorithmException;
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
-import java.util.Collection;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
+import java.security.NoSuchAlgorithmException;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +32,8 @@ public record TlsFiles(
                 return SSLContext.getDefault();
             }
             Tls tls = authorities == null ? Tls.DEFAULT : Tls.trusting(authorities);
-            return (certificate == null || key == null ? tls : tls.showing(CertifiedKey.read(certificate, key))).context();
+            return (certificate == null || key == null ? tls : tls.showing(CertifiedKey.read(certificate, key)))
+                    .context();
         } catch (CredentialsException | NoSuchAlgorithmException e) {
             throw new WrongInputException("TLS cannot be used: " + e.getMessage(), e);
         }

@@ -18,7 +18,8 @@ public record Backoff(Duration first, Duration max) {
     /** The pause after so many failures, less up to a fifth by chance, so that those who failed together do not retry together. */
     public Duration after(int failures) {
         Duration pause = withoutJitter(failures);
-        return pause.minusMillis((long) (pause.toMillis() * ThreadLocalRandom.current().nextDouble(JITTER)));
+        return pause.minusMillis(
+                (long) (pause.toMillis() * ThreadLocalRandom.current().nextDouble(JITTER)));
     }
 
     /** The longest that {@link #after} can be. */

@@ -54,11 +54,12 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
             return one.getModulus().equals(other.getModulus());
         }
         try {
-            Signature signature = Signature.getInstance(switch (privateKey.getAlgorithm()) {
-                case "EC" -> "SHA256withECDSA";
-                case "DSA" -> "SHA256withDSA";
-                default -> privateKey.getAlgorithm();
-            });
+            Signature signature = Signature.getInstance(
+                    switch (privateKey.getAlgorithm()) {
+                        case "EC" -> "SHA256withECDSA";
+                        case "DSA" -> "SHA256withDSA";
+                        default -> privateKey.getAlgorithm();
+                    });
             signature.initSign(privateKey);
             byte[] signed = signature.sign();
             signature.initVerify(publicKey);

@@ -44,7 +44,10 @@ public final class CredentialFile {
     /** The content as UTF-8, without a byte order mark and without white space at its ends. */
     public String text() {
         try {
-            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
             return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
         } catch (CharacterCodingException _) {
             throw problem("is not UTF-8");

@@ -33,7 +33,9 @@ public final class HttpClients implements AutoCloseable {
 
     /** The same, but it uses no proxy that the JVM's options name. */
     public static HttpClient createDirect(Duration connectTimeout, SSLContext tls) {
-        return builder(connectTimeout, Optional.of(tls)).proxy(HttpClient.Builder.NO_PROXY).build();
+        return builder(connectTimeout, Optional.of(tls))
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .build();
     }
 
     private static HttpClient.Builder builder(Duration connectTimeout, Optional<SSLContext> tls) {

@@ -33,7 +33,8 @@ final class Pem {
         try {
             var factory = CertificateFactory.getInstance("X.509");
             for (MatchResult block : blocks(file, "CERTIFICATE")) {
-                found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(decode(block.group(2)))));
+                found.add((X509Certificate)
+                        factory.generateCertificate(new ByteArrayInputStream(decode(block.group(2)))));
             }
             if (found.isEmpty()) {
                 factory.generateCertificates(new ByteArrayInputStream(file.bytes()))
@@ -95,7 +96,10 @@ final class Pem {
         return ByteBuffer.allocate(2 + lengthBytes + length)
                 .put((byte) tag)
                 .put((byte) (lengthBytes == 0 ? length : 0x80 | lengthBytes))
-                .put(ByteBuffer.allocate(Integer.BYTES).putInt(length).array(), Integer.BYTES - lengthBytes, lengthBytes)
+                .put(
+                        ByteBuffer.allocate(Integer.BYTES).putInt(length).array(),
+                        Integer.BYTES - lengthBytes,
+                        lengthBytes)
                 .put(content.toByteArray())
                 .array();
     }

@@ -10,7 +10,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BackoffTest {
     @ParameterizedTest
-    @CsvSource({"100, 0, 100", "100, 1, 100", "100, 2, 200", "100, 7, 6400", "100, 8, 10000", "100, 2147483647, 10000", "0, 2147483647, 0", "20000, 1, 10000"})
+    @CsvSource({
+        "100, 0, 100",
+        "100, 1, 100",
+        "100, 2, 200",
+        "100, 7, 6400",
+        "100, 8, 10000",
+        "100, 2147483647, 10000",
+        "0, 2147483647, 0",
+        "20000, 1, 10000"
+    })
     void pauseDoublesUpToItsBound(long firstMillis, int failures, long millis) {
         var backoff = new Backoff(Duration.ofMillis(firstMillis), Duration.ofSeconds(10));
 
@@ -19,7 +28,9 @@ class BackoffTest {
 
     @Test
     void jitterTakesUpToAFifthOff() {
-        assertThat(Stream.generate(() -> Backoff.DEFAULT.after(20).toMillis()).limit(1000).distinct())
+        assertThat(Stream.generate(() -> Backoff.DEFAULT.after(20).toMillis())
+                        .limit(1000)
+                        .distinct())
                 .hasSizeGreaterThan(100)
                 .allSatisfy(millis -> assertThat(millis).isBetween(8_000L, 10_000L));
     }

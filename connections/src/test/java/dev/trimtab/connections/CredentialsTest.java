@@ -24,7 +24,10 @@ class CredentialsTest {
     }
 
     private static void assertRefused(ThrowingCallable call, String message) {
-        assertThatExceptionOfType(CredentialsException.class).isThrownBy(call).withMessage(message).withNoCause();
+        assertThatExceptionOfType(CredentialsException.class)
+                .isThrownBy(call)
+                .withMessage(message)
+                .withNoCause();
     }
 
     @ParameterizedTest
@@ -56,7 +59,8 @@ class CredentialsTest {
         String largest = "x".repeat(CredentialFile.BYTES_MAX);
 
         assertThat(with("token", largest).text("token")).hasSameSizeAs(largest);
-        assertRefused(() -> with("token", largest + "x").text("token"), "credentials 'lab': token is larger than 4 MiB");
+        assertRefused(
+                () -> with("token", largest + "x").text("token"), "credentials 'lab': token is larger than 4 MiB");
     }
 
     @ParameterizedTest
@@ -64,7 +68,9 @@ class CredentialsTest {
     void nameLeadsOnlyToAFolderDirectlyBelow(String name) throws IOException {
         with("token", "t");
 
-        assertRefused(() -> Credentials.below(root).named(name), "the server's folder of credentials has no folder '" + name + "'");
+        assertRefused(
+                () -> Credentials.below(root).named(name),
+                "the server's folder of credentials has no folder '" + name + "'");
     }
 
     @Test

@@ -46,7 +46,9 @@ class HttpClientsTest {
             exchange.close();
         });
         server.start();
-        return HttpRequest.newBuilder(URI.create(scheme + "://127.0.0.1:" + server.getAddress().getPort() + path)).build();
+        return HttpRequest.newBuilder(URI.create(
+                        scheme + "://127.0.0.1:" + server.getAddress().getPort() + path))
+                .build();
     }
 
     @ParameterizedTest
@@ -55,18 +57,25 @@ class HttpClientsTest {
         TestKey server = TestKey.of(algorithm);
         TestKey client = TestKey.of(algorithm);
         HttpsServer https = HttpsServer.create();
-        https.setHttpsConfigurator(new HttpsConfigurator(client.trusted().showing(server.certified()).context()) {
-            @Override
-            public void configure(HttpsParameters parameters) {
-                SSLParameters tls = getSSLContext().getDefaultSSLParameters();
-                tls.setNeedClientAuth(true);
-                parameters.setSSLParameters(tls);
-            }
-        });
+        https.setHttpsConfigurator(
+                new HttpsConfigurator(
+                        client.trusted().showing(server.certified()).context()) {
+                    @Override
+                    public void configure(HttpsParameters parameters) {
+                        SSLParameters tls = getSSLContext().getDefaultSSLParameters();
+                        tls.setNeedClientAuth(true);
+                        parameters.setSSLParameters(tls);
+                    }
+                });
         HttpRequest request = serve(https, "https", "/");
 
-        assertThat(clients.send(request, server.trusted().showing(client.certified()), LONG, 2).body()).hasSize(2);
-        for (Tls wrong : List.of(server.trusted(), Tls.DEFAULT.showing(client.certified()), client.trusted().showing(client.certified()))) {
+        assertThat(clients.send(request, server.trusted().showing(client.certified()), LONG, 2)
+                        .body())
+                .hasSize(2);
+        for (Tls wrong : List.of(
+                server.trusted(),
+                Tls.DEFAULT.showing(client.certified()),
+                client.trusted().showing(client.certified()))) {
             assertThatIOException().isThrownBy(() -> clients.send(request, wrong, LONG, 2));
         }
     }
@@ -75,7 +84,8 @@ class HttpClientsTest {
     void redirectIsNotFollowedAndTheAnswerIsBounded() throws Exception {
         HttpRequest request = serve(HttpServer.create(), "http", "/");
 
-        assertThat(clients.send(request, Tls.DEFAULT, LONG, 2).previousResponse()).isEmpty();
+        assertThat(clients.send(request, Tls.DEFAULT, LONG, 2).previousResponse())
+                .isEmpty();
         assertThatIOException().isThrownBy(() -> clients.send(request, Tls.DEFAULT, LONG, 1));
     }
 

@@ -37,18 +37,23 @@ class PemTest {
     @Test
     void oneFileMayHoldCommentsParametersKeyAndChain() throws Exception {
         TestKey own = TestKey.of("EC");
-        String all = ("\uFEFFBag Attributes: grüße\n-----BEGIN EC PARAMETERS-----\nBgUrgQQAIg==\n-----END EC PARAMETERS-----\n"
-                        + own.olderForm() + own.certificate() + "# issuer\n" + TestKey.of("EC").certificate() + "end")
-                .replace("\n", "\r\n");
+        String all =
+                ("\uFEFFBag Attributes: grüße\n-----BEGIN EC PARAMETERS-----\nBgUrgQQAIg==\n-----END EC PARAMETERS-----\n"
+                                + own.olderForm() + own.certificate() + "# issuer\n"
+                                + TestKey.of("EC").certificate() + "end")
+                        .replace("\n", "\r\n");
 
-        assertThat(read(all, all).chain()).hasSize(2).startsWith(own.certified().chain().getFirst());
+        assertThat(read(all, all).chain())
+                .hasSize(2)
+                .startsWith(own.certified().chain().getFirst());
     }
 
     @Test
     void certificateMayBeDer() throws Exception {
         TestKey own = TestKey.of("EC");
 
-        assertThat(Tls.trusting(new CredentialFile("ca.crt", own.holder().getEncoded()))).isEqualTo(own.trusted());
+        assertThat(Tls.trusting(new CredentialFile("ca.crt", own.holder().getEncoded())))
+                .isEqualTo(own.trusted());
     }
 
     @ParameterizedTest

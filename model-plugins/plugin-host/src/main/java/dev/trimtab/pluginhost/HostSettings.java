@@ -13,7 +13,7 @@ import java.util.Map;
  * @param address local address it listens at
  * @param port 1 to 65535, or 0 for any free one
  * @param certificate PEM file with the chain that it proves itself with
- * @param key PEM file with the certificate's PKCS#8 key
+ * @param key PEM file with the certificate's key
  * @param authorities PEM file with the authorities whose certificates its clients must have
  */
 public record HostSettings(Path jar, String address, int port, Path certificate, Path key, Path authorities) {

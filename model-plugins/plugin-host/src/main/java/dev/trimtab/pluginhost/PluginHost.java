@@ -1,7 +1,7 @@
 package dev.trimtab.pluginhost;
 
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
 import dev.trimtab.grpc.GrpcServers;
 import dev.trimtab.model.ModelPlugin;

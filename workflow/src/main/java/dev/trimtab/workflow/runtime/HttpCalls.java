@@ -1,16 +1,15 @@
 package dev.trimtab.workflow.runtime;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import java.net.URLEncoder;
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.HttpClients;
-import dev.trimtab.connections.Login;
-import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Login;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.JsonSize;
@@ -18,11 +17,11 @@ import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -32,9 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -92,7 +88,10 @@ final class HttpCalls implements AutoCloseable {
             if (closed) {
                 throw STOPS.asException();
             }
-            throw failed(503, request, "there is no answer of at most " + BYTES_MAX + " bytes: " + redact(e.toString(), login));
+            throw failed(
+                    503,
+                    request,
+                    "there is no answer of at most " + BYTES_MAX + " bytes: " + redact(e.toString(), login));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw STOPS.asException();
@@ -109,7 +108,9 @@ final class HttpCalls implements AutoCloseable {
         String redacted = text;
         for (String form : List.of(basic, secret, URLEncoder.encode(secret, StandardCharsets.UTF_8))) {
             String inJson = new String(JsonStringEncoder.getInstance().quoteAsString(form));
-            redacted = redacted.replace(inJson.replace("/", "\\/"), MASK).replace(inJson, MASK).replace(form, MASK);
+            redacted = redacted.replace(inJson.replace("/", "\\/"), MASK)
+                    .replace(inJson, MASK)
+                    .replace(form, MASK);
         }
         return redacted;
     }
@@ -118,8 +119,8 @@ final class HttpCalls implements AutoCloseable {
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         response.headers()
                 .map()
-                .forEach((name, values) ->
-                        headers.put(name, values.stream().map(value -> redact(value, login)).toList()));
+                .forEach((name, values) -> headers.put(
+                        name, values.stream().map(value -> redact(value, login)).toList()));
         String bytes = new String(response.body(), StandardCharsets.ISO_8859_1); // keeps every byte; secrets are ASCII
         return new Response(response.statusCode(), headers, redact(bytes, login).getBytes(StandardCharsets.ISO_8859_1));
     }
@@ -175,7 +176,7 @@ final class HttpCalls implements AutoCloseable {
         try {
             JsonNode body = request.body();
             HttpRequest.Builder http = HttpRequest.newBuilder(uri(request))
-.version(HttpClient.Version.HTTP_2)
+                    .version(HttpClient.Version.HTTP_2)
                     .method(
                             request.method(),
                             body == null || body.isNull()

@@ -1,10 +1,10 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Striped;
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.TransactionLog;

@@ -1,8 +1,7 @@
 package dev.trimtab.adapter.kit;
 
-import java.nio.file.Path;
-import dev.trimtab.connections.Credentials;
 import dev.trimtab.adapter.kit.internal.SetTrace;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.grpc.GrpcServers;
@@ -14,6 +13,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

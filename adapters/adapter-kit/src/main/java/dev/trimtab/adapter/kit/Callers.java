@@ -1,23 +1,21 @@
 package dev.trimtab.adapter.kit;
 
-import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.ServerInterceptors;
-import io.grpc.InsecureServerCredentials;
-import io.grpc.ServerCredentials;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import io.grpc.InsecureServerCredentials;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides who may call an adapter, by its credentials. {@code tls.crt} and {@code tls.key} are its own. With {@code ca.crt}, only clients

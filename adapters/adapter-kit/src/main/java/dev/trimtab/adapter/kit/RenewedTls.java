@@ -1,25 +1,19 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.Objects;
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +42,8 @@ final class RenewedTls extends SslContext {
     }
 
     private Tls read() {
-        return (asksCallers ? Tls.trusting(credentials.require("ca.crt")) : Tls.DEFAULT).showing(credentials.certifiedKey());
+        return (asksCallers ? Tls.trusting(credentials.require("ca.crt")) : Tls.DEFAULT)
+                .showing(credentials.certifiedKey());
     }
 
     private SslContext context(Tls tls) throws IOException {

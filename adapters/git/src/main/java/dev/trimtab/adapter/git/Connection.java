@@ -1,16 +1,14 @@
 package dev.trimtab.adapter.git;
 
-import dev.trimtab.connections.Tls;
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.Credentials;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.adapter.kit.http.Authorities;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Tls;
 import java.io.File;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -93,7 +91,8 @@ final class Connection implements AutoCloseable {
         });
         String secret = credentials.text(credentials.has("token") ? "token" : "password");
         if (!secret.isEmpty()) {
-            https.setPreemptiveBasicAuthentication(credentials.has("username") ? credentials.text("username") : "git", secret);
+            https.setPreemptiveBasicAuthentication(
+                    credentials.has("username") ? credentials.text("username") : "git", secret);
         }
     }
 

@@ -1,17 +1,14 @@
 package dev.trimtab.adapter.kubernetes;
 
-import java.nio.charset.StandardCharsets;
-import dev.trimtab.connections.CredentialFile;
-import dev.trimtab.connections.CertifiedKey;
-import dev.trimtab.connections.Tls;
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.Credentials;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import java.io.IOException;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Tls;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,16 +40,23 @@ public record KubeConnection(URI server, String caCertificates, String token, St
         return connection;
     }
 
-    private static KubeConnection read(@Nullable URI server, @Nullable Credentials files) throws BackendRefusedException {
+    private static KubeConnection read(@Nullable URI server, @Nullable Credentials files)
+            throws BackendRefusedException {
         if (files != null && files.has("kubeconfig")) {
-            return Kubeconfig.read(files.text("kubeconfig"), server, "the kubeconfig of the credentials '" + files.name() + "'");
+            return Kubeconfig.read(
+                    files.text("kubeconfig"), server, "the kubeconfig of the credentials '" + files.name() + "'");
         }
         if (server == null) {
             throw new BackendRefusedException("no API server is named, and the credentials have no kubeconfig");
         }
         return files == null
                 ? new KubeConnection(server, "", "", "", "")
-                : new KubeConnection(server, files.text("ca.crt"), files.text("token"), files.text("tls.crt"), files.text("tls.key"));
+                : new KubeConnection(
+                        server,
+                        files.text("ca.crt"),
+                        files.text("token"),
+                        files.text("tls.crt"),
+                        files.text("tls.key"));
     }
 
     private void requireSafeLogin() throws BackendRefusedException {

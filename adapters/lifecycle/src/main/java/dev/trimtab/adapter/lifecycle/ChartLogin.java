@@ -1,14 +1,12 @@
 package dev.trimtab.adapter.lifecycle;
 
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import java.io.IOException;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The login to a chart repository as Helm's own files, so that it is in no argument. Texts are empty where there is nothing. */
@@ -26,7 +24,9 @@ record ChartLogin(URI address, String username, String password, String caFile) 
         }
         try {
             var credentials = Credentials.in(folder);
-            String ca = credentials.has("ca.crt") ? folder.resolve("ca.crt").toAbsolutePath().toString() : "";
+            String ca = credentials.has("ca.crt")
+                    ? folder.resolve("ca.crt").toAbsolutePath().toString()
+                    : "";
             return new ChartLogin(chart.address(), credentials.text("username"), credentials.text("password"), ca);
         } catch (CredentialsException e) {
             throw new BackendRefusedException(e.getMessage());

@@ -1,9 +1,9 @@
 package dev.trimtab.adapter.lifecycle;
 
-import dev.trimtab.connections.Backoff;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.connections.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.lifecycle;
 
-import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
@@ -9,10 +8,10 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.adapter.kubernetes.KubeSession;
+import dev.trimtab.connections.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.ocudu;
 
-import dev.trimtab.connections.HttpClients;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -14,6 +13,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.connections.HttpClients;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.ArrayList;

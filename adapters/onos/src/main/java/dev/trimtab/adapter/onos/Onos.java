@@ -1,8 +1,5 @@
 package dev.trimtab.adapter.onos;
 
-import dev.trimtab.connections.Backoff;
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.Access;
@@ -14,15 +11,14 @@ import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
-import java.io.IOException;
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,7 +70,8 @@ final class Onos implements AutoCloseable {
     /** Read for each request, so that a new password counts at once. */
     private static Optional<String> basic(Credentials credentials) throws BackendRefusedException {
         try {
-            String account = credentials.require("username").text() + ":" + credentials.require("password").text();
+            String account = credentials.require("username").text() + ":"
+                    + credentials.require("password").text();
             return Optional.of("Basic " + Base64.getEncoder().encodeToString(account.getBytes(StandardCharsets.UTF_8)));
         } catch (CredentialsException e) {
             throw new BackendRefusedException(e.getMessage());

@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.CredentialFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.BackendException;
@@ -9,12 +7,12 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Encodings;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -115,7 +115,7 @@ public record ServerConfig(
         }
     }
 
-    /** PEM files: the certificate chain and its PKCS#8 key. */
+    /** PEM files: the certificate chain and its key. */
     public record Tls(Path certificate, Path key) {}
 
     /**

@@ -1,7 +1,7 @@
 package dev.trimtab.core.controller;
 
-import dev.trimtab.connections.Backoff;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;

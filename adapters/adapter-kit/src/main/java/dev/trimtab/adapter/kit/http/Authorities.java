@@ -1,28 +1,19 @@
 package dev.trimtab.adapter.kit.http;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Who signs the certificates of the systems that an adapter speaks to. */
 public final class Authorities {

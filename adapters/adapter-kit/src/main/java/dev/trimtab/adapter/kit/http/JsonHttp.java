@@ -1,11 +1,11 @@
 package dev.trimtab.adapter.kit.http;
 
-import dev.trimtab.connections.HttpClients;
-import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.internal.SetTrace;
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.connections.HttpClients;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

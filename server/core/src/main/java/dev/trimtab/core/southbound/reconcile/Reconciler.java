@@ -1,8 +1,8 @@
 package dev.trimtab.core.southbound.reconcile;
 
-import dev.trimtab.connections.Backoff;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
