@@ -22,7 +22,11 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 record TestKey(KeyPair pair, X509CertificateHolder holder) {
 
     static TestKey of(String algorithm) throws Exception {
-        KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+        var generator = KeyPairGenerator.getInstance(algorithm);
+        if (algorithm.equals("RSA")) {
+            generator.initialize(1024); // the default size takes seconds
+        }
+        KeyPair pair = generator.generateKeyPair();
         var name = new X500Name("CN=" + algorithm);
         String signature = switch (algorithm) {
             case "RSA" -> "SHA256withRSA";
