@@ -1,8 +1,6 @@
 package dev.trimtab.api.rest.http;
 
-import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.Tls;
-import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.store.tls.TlsFiles;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,7 +19,7 @@ public final class HttpsCertificate implements AutoCloseable {
             Thread.ofPlatform().daemon().name("trimtab-https").factory());
 
     /** @throws dev.trimtab.core.start.StartException when the files cannot be used */
-    public HttpsCertificate(ServerConfig.Tls files) {
+    public HttpsCertificate(TlsSettings files) {
         this.files = new TlsFiles("REST", files.certificate(), files.key());
         jetty.setSslContext(Tls.DEFAULT.showing(this.files.read()).context());
         jetty.setCipherComparator(HTTP2Cipher.COMPARATOR);
