@@ -1,6 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.connections.Credentials;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.feature.Features;
@@ -14,6 +13,7 @@ import dev.trimtab.api.oidc.OpenIdConnect;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;

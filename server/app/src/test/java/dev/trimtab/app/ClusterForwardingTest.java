@@ -1,10 +1,10 @@
 package dev.trimtab.app;
 
-import dev.trimtab.connections.CertifiedKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.cluster.NodeCommand;
+import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.gNMIGrpc;

@@ -1,7 +1,7 @@
 package dev.trimtab.plugins;
 
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -75,8 +74,8 @@ class ConnectionsTest {
 
     /** A backoff written by hand multiplies a duration, and then sleeps or keeps the result in a field. */
     @ArchTest
-    static final ArchRule NO_METHOD_GROWS_A_PAUSE =
-            noMethods().should(ArchCondition.from(DescribedPredicate.describe("grow a pause", ConnectionsTest::growsAPause)));
+    static final ArchRule NO_METHOD_GROWS_A_PAUSE = noMethods()
+            .should(ArchCondition.from(DescribedPredicate.describe("grow a pause", ConnectionsTest::growsAPause)));
 
     private static boolean growsAPause(JavaMethod method) {
         return calls(method, Duration.class, "multipliedBy")
@@ -88,6 +87,7 @@ class ConnectionsTest {
 
     private static boolean calls(JavaMethod method, Class<?> owner, String name) {
         return method.getMethodCallsFromSelf().stream()
-                .anyMatch(call -> call.getTargetOwner().isEquivalentTo(owner) && call.getName().equals(name));
+                .anyMatch(call -> call.getTargetOwner().isEquivalentTo(owner)
+                        && call.getName().equals(name));
     }
 }

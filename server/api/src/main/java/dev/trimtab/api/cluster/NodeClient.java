@@ -1,6 +1,5 @@
 package dev.trimtab.api.cluster;
 
-import dev.trimtab.connections.HttpClients;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Throwables;
 import dev.trimtab.api.cluster.status.NodeStatus;
+import dev.trimtab.connections.HttpClients;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.trimtab.api.identity;
 
-import dev.trimtab.connections.Backoff;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
 import java.time.Instant;

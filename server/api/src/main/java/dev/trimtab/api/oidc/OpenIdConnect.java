@@ -1,7 +1,7 @@
 package dev.trimtab.api.oidc;
 
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.api.identity.CredentialVerifier;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.store.RecordStore;
 import java.io.IOException;
 import java.time.InstantSource;

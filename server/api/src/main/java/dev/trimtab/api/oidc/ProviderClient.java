@@ -1,8 +1,5 @@
 package dev.trimtab.api.oidc;
 
-import java.nio.file.Path;
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.CredentialFile;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
 import com.nimbusds.oauth2.sdk.ErrorObject;
@@ -23,9 +20,10 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CredentialsException;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -81,8 +79,8 @@ final class ProviderClient {
                 ? Optional.empty()
                 : Optional.of(new ClientSecretBasic(
                         id,
-                        new Secret(
-                                CredentialFile.read(settings.clientSecret().get()).text())));
+                        new Secret(CredentialFile.read(settings.clientSecret().get())
+                                .text())));
         this.scope = Scope.parse(settings.scopes());
     }
 

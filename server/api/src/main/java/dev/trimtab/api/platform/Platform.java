@@ -1,12 +1,12 @@
 package dev.trimtab.api.platform;
 
-import dev.trimtab.connections.Credentials;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;

@@ -1,7 +1,5 @@
 package dev.trimtab.api.policy;
 
-import dev.trimtab.connections.CredentialFile;
-import dev.trimtab.connections.HttpClients;
 import com.bisnode.opa.client.OpaConfiguration;
 import com.bisnode.opa.client.query.OpaQueryApi;
 import com.bisnode.opa.client.query.OpaQueryClient;
@@ -15,6 +13,8 @@ import dev.failsafe.CircuitBreaker;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeExecutor;
 import dev.failsafe.Timeout;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.HttpClients;
 import dev.trimtab.core.authz.PolicyDecision;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -54,7 +54,9 @@ final class OpaServer implements PolicyEngine {
             public HttpRequest.Builder getBasicRequestBuilder(String endpoint) {
                 HttpRequest.Builder request = super.getBasicRequestBuilder(endpoint);
                 settings.token()
-                        .ifPresent(file -> request.header("Authorization", "Bearer " + CredentialFile.read(file).token()));
+                        .ifPresent(file -> request.header(
+                                "Authorization",
+                                "Bearer " + CredentialFile.read(file).token()));
                 return request;
             }
         };

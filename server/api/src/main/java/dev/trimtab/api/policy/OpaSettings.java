@@ -2,9 +2,7 @@ package dev.trimtab.api.policy;
 
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.Tls;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest;
 
-import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.api.audit.AuditLog;
@@ -22,6 +21,7 @@ import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;

@@ -1,9 +1,9 @@
 package dev.trimtab.api.workflow;
 
-import dev.trimtab.connections.Credentials;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.api.identity.Account;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;

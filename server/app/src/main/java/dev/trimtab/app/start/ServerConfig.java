@@ -1,9 +1,7 @@
 package dev.trimtab.app.start;
 
 import static dev.trimtab.connections.Tls.trusting;
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.CredentialFile;
-import dev.trimtab.connections.CertifiedKey;
+
 import dev.trimtab.api.audit.AuditSettings;
 import dev.trimtab.api.gnmi.GnmiSettings;
 import dev.trimtab.api.identity.ClientCertificates;
@@ -14,6 +12,9 @@ import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.TlsSettings;
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.backup.BackupSchedule;
 import dev.trimtab.core.catalog.ModelBounds;
 import dev.trimtab.core.southbound.Southbound;
@@ -490,7 +491,8 @@ public record ServerConfig(
                 throw new StartException("settings opa-certificate and opa-key go together; one is missing");
             }
             var _ = token.map(file -> CredentialFile.read(file).token()); // finds out now what is wrong with it
-            Optional<SSLContext> tls = OpaSettings.tls(authorities, certificate.map(file -> CertifiedKey.readValid(file, key.orElseThrow())));
+            Optional<SSLContext> tls = OpaSettings.tls(
+                    authorities, certificate.map(file -> CertifiedKey.readValid(file, key.orElseThrow())));
             return Optional.of(new OpaSettings(address, timeout, keptFor, token, tls));
         }
 

@@ -1,14 +1,13 @@
 package dev.trimtab.southbound.adapter;
 
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.Credentials;
 import com.google.common.net.InetAddresses;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.AdapterAccess;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

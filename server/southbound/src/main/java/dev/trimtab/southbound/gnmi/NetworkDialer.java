@@ -1,9 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
-import javax.net.ssl.SSLException;
-import io.grpc.Metadata;
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.ConnectionSettings;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
@@ -11,6 +9,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -20,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import javax.net.ssl.SSLException;
 
 /** Opens channels to one backend over the network, each with the credentials as they are at that moment. Thread-safe. */
 final class NetworkDialer implements Dialer {

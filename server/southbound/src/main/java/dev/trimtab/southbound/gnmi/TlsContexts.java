@@ -1,22 +1,19 @@
 package dev.trimtab.southbound.gnmi;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
 import dev.trimtab.connections.CertifiedKey;
-import dev.trimtab.connections.Tls;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.Tls;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Makes what TLS needs of PEM files, once for all targets that have the same. Thread-safe. */
 final class TlsContexts {
@@ -33,7 +30,9 @@ final class TlsContexts {
         String name = credentials == null ? "" : credentials.name();
         List<Optional<String>> files = credentials == null
                 ? List.of()
-                : Stream.of("ca.crt", "tls.crt", "tls.key").map(file -> credentials.files().apply(file).map(CredentialFile::text)).toList();
+                : Stream.of("ca.crt", "tls.crt", "tls.key")
+                        .map(file -> credentials.files().apply(file).map(CredentialFile::text))
+                        .toList();
         Made present = made.get(name);
         if (present == null || !present.files().equals(files)) {
             Tls tls = credentials == null ? Tls.DEFAULT : credentials.tls();

@@ -1,13 +1,11 @@
 package dev.trimtab.store.node;
 
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.store.tls.TlsFiles;
 import io.grpc.util.AdvancedTlsX509KeyManager;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;

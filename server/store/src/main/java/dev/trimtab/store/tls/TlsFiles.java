@@ -1,8 +1,8 @@
 package dev.trimtab.store.tls;
 
-import dev.trimtab.core.start.StartException;
-import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.core.start.StartException;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.ci;
 
-import dev.trimtab.connections.HttpClients;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.HttpClients;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Problem;
@@ -63,8 +63,7 @@ public record EndpointProbe(Function<TargetId, Access> access) implements StepFu
 
     /** Why there is no answer; empty if there is one. */
     private static Optional<String> ask(HttpRequest request) {
-        HttpClient client =
-                HttpClients.create(TIMEOUT, Optional.empty());
+        HttpClient client = HttpClients.create(TIMEOUT, Optional.empty());
         try {
             int status = client.send(request, BodyHandlers.ofInputStream()).statusCode();
             return status < 500 ? Optional.empty() : Optional.of("the status is " + status);

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.gitops.control;
 
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.connections.Credentials;
 import dev.trimtab.api.policy.RestoredBindings;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -34,8 +34,6 @@ import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -216,7 +214,8 @@ public final class GitOps implements Ownership, AutoCloseable {
 
     private Optional<String> webhookSecret(String folder) {
         try {
-            String secret = Credentials.below(services.credentials()).named(folder).text("webhook-secret");
+            String secret =
+                    Credentials.below(services.credentials()).named(folder).text("webhook-secret");
             return Optional.of(secret).filter(text -> !text.isEmpty());
         } catch (CredentialsException _) {
             return Optional.empty();

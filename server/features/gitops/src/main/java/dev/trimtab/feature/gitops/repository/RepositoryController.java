@@ -1,10 +1,10 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.connections.Backoff;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.store.RecordChange;

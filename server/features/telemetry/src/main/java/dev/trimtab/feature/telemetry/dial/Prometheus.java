@@ -1,29 +1,22 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.connections.HttpClients;
-import dev.trimtab.connections.Login;
-import dev.trimtab.connections.Credentials;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.trimtab.workflow.ProblemException;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Login;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Sends queries to Prometheus' HTTP API. Thread-safe. */
@@ -98,7 +91,8 @@ final class Prometheus implements AutoCloseable {
             var request = HttpRequest.newBuilder(URI.create(source.url() + "/api/v1/" + resource))
                     .header("Content-Type", "application/x-www-form-urlencoded")
                     .POST(HttpRequest.BodyPublishers.ofString(form));
-            Login login = source.credentials().isEmpty() ? Login.ANONYMOUS : Login.of(logins.named(source.credentials()));
+            Login login =
+                    source.credentials().isEmpty() ? Login.ANONYMOUS : Login.of(logins.named(source.credentials()));
             login.authorization().ifPresent(value -> request.header("Authorization", value));
             return clients.send(request.build(), login.tls(), source.timeout(), ANSWER_BYTES_MAX);
         } catch (IllegalArgumentException e) {
@@ -107,7 +101,10 @@ final class Prometheus implements AutoCloseable {
             String reason = e instanceof ConnectException ? "it takes no connections" : e.toString();
             throw new QueryException(false, "Prometheus does not answer: " + reason, e);
         } catch (TimeoutException e) {
-            throw new QueryException(false, "Prometheus does not answer within " + source.timeout().toSeconds() + " s", e);
+            throw new QueryException(
+                    false,
+                    "Prometheus does not answer within " + source.timeout().toSeconds() + " s",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new QueryException(false, "the server stops", e);
