@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.http;
 
+import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.Tls;
 import dev.trimtab.store.tls.TlsFiles;
 import java.util.concurrent.Executors;
