@@ -14,21 +14,6 @@ import java.util.function.Function;
  */
 public record Credentials(String name, Function<String, Optional<CredentialFile>> files) {
 
-    /** Where credentials are kept. */
-    public interface Source {
-        Source NONE = _ -> {
-            throw new CredentialsException("this server has no folder of credentials");
-        };
-
-        /** @throws CredentialsException if there are none of that name */
-        Credentials named(String name);
-    }
-
-    /** The folders directly below {@code root}. */
-    public static Source below(Path root) {
-        return name -> in(folder(root, name));
-    }
-
     /** The path of one of the folders directly below {@code root}, for programs that read the files themselves. */
     public static Path folder(Path root, String name) {
         if (!isPlain(name) || !Files.isDirectory(root.resolve(name))) {

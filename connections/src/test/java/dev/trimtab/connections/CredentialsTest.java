@@ -20,7 +20,7 @@ class CredentialsTest {
 
     private Credentials with(String file, String text) throws IOException {
         Files.writeString(Files.createDirectories(root.resolve("lab")).resolve(file), text);
-        return Credentials.below(root).named("lab");
+        return CredentialSource.below(root).named("lab");
     }
 
     private static void assertRefused(ThrowingCallable call, String message) {
@@ -69,7 +69,7 @@ class CredentialsTest {
         with("token", "t");
 
         assertRefused(
-                () -> Credentials.below(root).named(name),
+                () -> CredentialSource.below(root).named(name),
                 "the server's folder of credentials has no folder '" + name + "'");
     }
 

@@ -13,7 +13,7 @@ import dev.trimtab.api.oidc.OpenIdConnect;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.backup.Backups;
@@ -153,7 +153,7 @@ final class Services implements AutoCloseable {
                 Identities.of(
                         store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, standby.audit(), clock),
                 oidc.map(OpenIdConnect::signIns),
-                Credentials.below(config.credentials()),
+                CredentialSource.below(config.credentials()),
                 standby.library(),
                 node.memory(),
                 standby.supervisor(),

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Login;
@@ -47,7 +47,7 @@ public final class HttpCalls implements AutoCloseable {
     private static final String MASK = "********";
 
     private final Definitions definitions;
-    private final Credentials.Source logins;
+    private final CredentialSource logins;
     private final ObjectMapper json = new ObjectMapper();
     private final HttpClients clients = new HttpClients();
     private volatile boolean closed;
@@ -56,7 +56,7 @@ public final class HttpCalls implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Response(int status, Map<String, List<String>> headers, byte[] body) {}
 
-    HttpCalls(Definitions definitions, Credentials.Source logins) {
+    HttpCalls(Definitions definitions, CredentialSource logins) {
         this.definitions = definitions;
         this.logins = logins;
     }

@@ -1,6 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.Targets;
@@ -24,7 +24,7 @@ public record WorkflowServices(
         Predicate<TargetId> backends,
         InstantSource clock,
         Library library,
-        Credentials.Source logins) {
+        CredentialSource logins) {
 
     dev.trimtab.core.store.Outcomes outcomes() {
         return new dev.trimtab.core.store.Outcomes(store, targets::backends);

@@ -6,7 +6,7 @@ import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.controller.Supervisor;
@@ -42,7 +42,7 @@ public record Infrastructure(
         Backups backups,
         Identities identities,
         Optional<SignIns> signIns,
-        Credentials.Source logins,
+        CredentialSource logins,
         Library library,
         RequestMemory memory,
         Supervisor supervisor,

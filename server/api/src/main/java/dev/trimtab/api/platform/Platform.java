@@ -6,7 +6,7 @@ import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
@@ -172,7 +172,7 @@ public final class Platform {
         return base.signIns();
     }
 
-    public Credentials.Source logins() {
+    public CredentialSource logins() {
         return base.logins();
     }
 

@@ -21,7 +21,7 @@ import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -176,7 +176,7 @@ public final class RestFixture implements AutoCloseable {
                 new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
                 identities,
                 Optional.empty(),
-                Credentials.Source.NONE,
+                CredentialSource.NONE,
                 library,
                 memory,
                 supervisor,

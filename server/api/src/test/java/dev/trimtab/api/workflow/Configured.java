@@ -3,7 +3,7 @@ package dev.trimtab.api.workflow;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.api.identity.Account;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -91,7 +91,7 @@ final class Configured implements AutoCloseable {
                         _ -> hasBackends,
                         () -> Instant.now().plus(ahead),
                         library,
-                        Credentials.Source.NONE),
+                        CredentialSource.NONE),
                 models,
                 authorizer);
     }

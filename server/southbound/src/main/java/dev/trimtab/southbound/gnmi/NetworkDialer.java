@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -32,7 +33,7 @@ final class NetworkDialer implements Dialer {
     private final TlsContexts contexts;
     private final int messageBytesMax;
     private final Executor reports;
-    private final Credentials.Source source;
+    private final CredentialSource source;
 
     /**
      * A dialer.
@@ -46,7 +47,7 @@ final class NetworkDialer implements Dialer {
         this.settings = settings;
         this.contexts = contexts;
         this.messageBytesMax = messageBytesMax;
-        this.source = Credentials.below(folder);
+        this.source = CredentialSource.below(folder);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.control;
 
 import dev.trimtab.api.policy.RestoredBindings;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -215,7 +215,7 @@ public final class GitOps implements Ownership, AutoCloseable {
     private Optional<String> webhookSecret(String folder) {
         try {
             String secret =
-                    Credentials.below(services.credentials()).named(folder).text("webhook-secret");
+                    CredentialSource.below(services.credentials()).named(folder).text("webhook-secret");
             return Optional.of(secret).filter(text -> !text.isEmpty());
         } catch (CredentialsException _) {
             return Optional.empty();

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.WriteCheck;
@@ -65,7 +65,7 @@ public final class Dials implements AutoCloseable {
 
     public record Point(Instant time, double value) {}
 
-    public Dials(Targets targets, Credentials.Source logins, InstantSource clock) {
+    public Dials(Targets targets, CredentialSource logins, InstantSource clock) {
         this.section = Bindings.section(targets);
         this.targets = targets;
         this.prometheus = new Prometheus(logins);

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Login;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class Prometheus implements AutoCloseable {
     private static final int ANSWER_BYTES_MAX = 32 << 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Credentials.Source logins;
+    private final CredentialSource logins;
     private final HttpClients clients = new HttpClients();
 
     /** There are no series. */
@@ -42,7 +42,7 @@ final class Prometheus implements AutoCloseable {
         }
     }
 
-    Prometheus(Credentials.Source logins) {
+    Prometheus(CredentialSource logins) {
         this.logins = logins;
     }
 

@@ -1,0 +1,18 @@
+package dev.trimtab.connections;
+
+import java.nio.file.Path;
+
+/** Where credentials are kept. */
+public interface CredentialSource {
+    CredentialSource NONE = _ -> {
+        throw new CredentialsException("this server has no folder of credentials");
+    };
+
+    /** @throws CredentialsException if there are none of that name */
+    Credentials named(String name);
+
+    /** The folders directly below {@code root}. */
+    static CredentialSource below(Path root) {
+        return name -> Credentials.in(Credentials.folder(root, name));
+    }
+}
