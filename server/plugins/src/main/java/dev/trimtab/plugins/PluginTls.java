@@ -1,5 +1,7 @@
 package dev.trimtab.plugins;
 
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
@@ -20,10 +22,10 @@ public record PluginTls(Path authorities, Path certificate, Path key) {
     ChannelCredentials credentials() throws IOException {
         try {
             CertifiedKey own = CertifiedKey.read(certificate, key);
-            return TlsChannelCredentials.newBuilder()
-                    .trustManager(Tls.trusting(authorities).trustManager())
-                    .keyManager(Tls.renewing(() -> own))
-                    .build();
+            return NettySslContextChannelCredentials.create(GrpcSslContexts.forClient()
+                    .trustManager(Tls.trusting(authorities).trusted())
+                    .keyManager(own.key(), own.chain())
+                    .build());
         } catch (CredentialsException e) {
             throw new IOException(e.getMessage(), e);
         }
