@@ -1,12 +1,11 @@
 package dev.trimtab.plugins;
 
-import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
 import io.grpc.ChannelCredentials;
-import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -108,8 +108,7 @@ public final class GitOps implements Ownership, AutoCloseable {
             }
         }
         RepositoryController.forgetAllBut(
-                services,
-                wanted.all().stream().map(RepositorySettings::name).collect(Collectors.toSet()));
+                services, wanted.all().stream().map(RepositorySettings::name).collect(Collectors.toSet()));
         for (RepositorySettings settings : wanted.all()) {
             if (!running.containsKey(settings.name())) {
                 var controller = new RepositoryController(services, settings);

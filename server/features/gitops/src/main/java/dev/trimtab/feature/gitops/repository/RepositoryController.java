@@ -1,8 +1,5 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.model.ModelId;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
@@ -12,6 +9,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
@@ -20,6 +18,7 @@ import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
@@ -27,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -193,7 +193,9 @@ public final class RepositoryController implements Controller {
             modelsAsOf = system;
             for (TargetView view : services.targets().all()) {
                 TargetId target = view.snapshot().target();
-                ModelId before = services.isIn(repository, target) ? models.put(target, view.model().id()) : null;
+                ModelId before = services.isIn(repository, target)
+                        ? models.put(target, view.model().id())
+                        : null;
                 hasMigrated |= before != null && !before.equals(view.model().id());
             }
         }
