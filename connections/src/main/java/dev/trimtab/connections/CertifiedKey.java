@@ -21,7 +21,11 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         chain = List.copyOf(chain);
     }
 
-    /** @throws CredentialsException if the files do not hold what they should, or do not belong together */
+    /**
+     * Parses a certificate chain and its key.
+     *
+     * @throws CredentialsException if the files do not hold what they should, or do not belong together
+     */
     public static CertifiedKey of(CredentialFile certificate, CredentialFile key) {
         List<X509Certificate> chain = Pem.certificates(certificate);
         PublicKey publicKey = chain.getFirst().getPublicKey();

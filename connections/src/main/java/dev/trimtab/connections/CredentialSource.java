@@ -8,7 +8,11 @@ public interface CredentialSource {
         throw new CredentialsException("this server has no folder of credentials");
     };
 
-    /** @throws CredentialsException if there are none of that name */
+    /**
+     * Finds credentials.
+     *
+     * @throws CredentialsException if there are none of that name
+     */
     Credentials named(String name);
 
     /** The folders directly below {@code root}. */

@@ -125,7 +125,11 @@ public final class HttpCalls implements AutoCloseable {
         return new Response(response.statusCode(), headers, redact(bytes, login).getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** @throws ProblemException if the request may not be sent, or its credentials cannot be read */
+    /**
+     * The login that a request is sent with.
+     *
+     * @throws ProblemException if the request may not be sent, or its credentials cannot be read
+     */
     public Login login(Effect.Request request) throws ProblemException {
         requireAllowed(request);
         try {
@@ -135,7 +139,11 @@ public final class HttpCalls implements AutoCloseable {
         }
     }
 
-    /** @throws ProblemException if its host may not be called, or may not get its credentials */
+    /**
+     * Checks a request against the allow-lists.
+     *
+     * @throws ProblemException if its host may not be called, or may not get its credentials
+     */
     public void requireAllowed(Effect.Request request) throws ProblemException {
         URI uri = uri(request);
         String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
