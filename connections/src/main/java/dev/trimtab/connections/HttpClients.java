@@ -26,7 +26,7 @@ public final class HttpClients implements AutoCloseable {
     private @Nullable HttpClient shared;
     private boolean isClosed;
 
-    /** @param tls empty for the JDK's defaults */
+    /** A client with {@code tls}, or without it with the JDK's defaults. */
     public static HttpClient create(Duration connectTimeout, Optional<SSLContext> tls) {
         return builder(connectTimeout, tls).build();
     }
