@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -37,7 +38,7 @@ class HttpClientsTest {
     /** Answers with a redirect and two bytes; at {@code /stalls} the bytes never come. */
     private HttpRequest serve(HttpServer server, String scheme, String path) throws IOException {
         servers.add(server);
-        server.bind(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext("/stalls", exchange -> exchange.sendResponseHeaders(200, 2));
         server.createContext("/", exchange -> {
             exchange.getResponseHeaders().add("Location", "/elsewhere");
