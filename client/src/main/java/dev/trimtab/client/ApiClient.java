@@ -2,6 +2,8 @@ package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -24,11 +26,13 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.zip.ZipFile;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 
 /** Sends requests to one server or the nodes of one cluster, in the name of whoever the token was issued to. Thread-safe. */
 public final class ApiClient implements AutoCloseable {
@@ -67,12 +71,9 @@ public final class ApiClient implements AutoCloseable {
         this.server = nodes.getFirst();
         boolean hasTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
         this.token = token;
-        // Redirects are not followed: the token is for this server only.
-        http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .sslContext(hasTls ? tls.context() : TlsFiles.unused())
-                .build();
+        // Without TLS nobody is trusted: to read whom the JDK trusts takes a fifth of a second.
+        http = HttpClients.create(
+                CONNECT_TIMEOUT, Optional.of(hasTls ? tls.context() : Tls.context(null, new TrustManager[0])));
     }
 
     /**

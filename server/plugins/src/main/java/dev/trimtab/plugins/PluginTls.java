@@ -1,7 +1,11 @@
 package dev.trimtab.plugins;
 
+import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Tls;
 import io.grpc.ChannelCredentials;
-import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -10,14 +14,19 @@ import java.nio.file.Path;
  *
  * @param authorities those whose certificates plugin hosts must have
  * @param certificate the chain that the server shows
- * @param key its PKCS#8 key
+ * @param key its key
  */
 public record PluginTls(Path authorities, Path certificate, Path key) {
     /** Reads the files. */
     ChannelCredentials credentials() throws IOException {
-        return TlsChannelCredentials.newBuilder()
-                .trustManager(authorities.toFile())
-                .keyManager(certificate.toFile(), key.toFile())
-                .build();
+        try {
+            CertifiedKey own = CertifiedKey.read(certificate, key);
+            return NettySslContextChannelCredentials.create(GrpcSslContexts.forClient()
+                    .trustManager(Tls.trusting(authorities).trusted())
+                    .keyManager(own.key(), own.chain())
+                    .build());
+        } catch (CredentialsException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

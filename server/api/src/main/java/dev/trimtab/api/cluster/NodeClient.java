@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Throwables;
 import dev.trimtab.api.cluster.status.NodeStatus;
+import dev.trimtab.connections.HttpClients;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
 import java.io.IOException;
@@ -56,12 +57,7 @@ public final class NodeClient implements AutoCloseable {
     /** The same with another timeout for asking a node how it is. */
     public NodeClient(ClusterTls tls, Duration quick) {
         this.quick = quick;
-        this.http = HttpClient.newBuilder()
-                .sslContext(tls.context())
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
+        this.http = HttpClients.createDirect(CONNECT_TIMEOUT, tls.context());
     }
 
     /** Sends a command and waits for its answer; throws {@link ClusterException} if there is none. */

@@ -20,9 +20,10 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CredentialsException;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -69,8 +70,8 @@ final class ProviderClient {
         }
     }
 
-    /** @throws IOException if the file with the client's secret cannot be read */
-    ProviderClient(OidcSettings settings, Provider provider, ProviderHttp http) throws IOException {
+    /** @throws CredentialsException if the file with the client's secret cannot be read */
+    ProviderClient(OidcSettings settings, Provider provider, ProviderHttp http) {
         this.provider = provider;
         this.http = http;
         this.id = new ClientID(settings.client());
@@ -78,8 +79,8 @@ final class ProviderClient {
                 ? Optional.empty()
                 : Optional.of(new ClientSecretBasic(
                         id,
-                        new Secret(
-                                Files.readString(settings.clientSecret().get()).strip())));
+                        new Secret(CredentialFile.read(settings.clientSecret().get())
+                                .text())));
         this.scope = Scope.parse(settings.scopes());
     }
 

@@ -6,6 +6,7 @@ import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.approval.Approvals;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
@@ -25,7 +26,6 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.workflow.runtime.Library;
-import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
@@ -172,7 +172,7 @@ public final class Platform {
         return base.signIns();
     }
 
-    public Login.Source logins() {
+    public CredentialSource logins() {
         return base.logins();
     }
 

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class SupervisorTest {
@@ -83,13 +81,5 @@ final class SupervisorTest {
                 }));
 
         assertThat(supervisor.status()).isEmpty();
-    }
-
-    @Test
-    void theBackoffDoublesUpToItsLimit() {
-        assertThat(IntStream.of(1, 2, 3, 8, Integer.MAX_VALUE)
-                        .mapToObj(n -> Backoff.after(n).toMillis())
-                        .toList())
-                .isEqualTo(List.of(100L, 200L, 400L, 10_000L, 10_000L));
     }
 }

@@ -1,6 +1,8 @@
 package dev.trimtab.feature.gitops.control;
 
 import dev.trimtab.api.policy.RestoredBindings;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -35,8 +37,6 @@ import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -219,11 +219,10 @@ public final class GitOps implements Ownership, AutoCloseable {
 
     private Optional<String> webhookSecret(String folder) {
         try {
-            return Optional.of(Files.readString(
-                                    services.credentials().resolve(folder).resolve("webhook-secret"))
-                            .strip())
-                    .filter(text -> !text.isEmpty());
-        } catch (IOException _) {
+            String secret =
+                    CredentialSource.below(services.credentials()).named(folder).text("webhook-secret");
+            return Optional.of(secret).filter(text -> !text.isEmpty());
+        } catch (CredentialsException _) {
             return Optional.empty();
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.TargetView;
@@ -45,6 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RepositoryController implements Controller {
     private static final Logger log = LoggerFactory.getLogger(RepositoryController.class);
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
     /** Time between two samples, and so between two pushes. */
     private static final Duration TICK = Duration.ofSeconds(1);
 
@@ -221,7 +223,7 @@ public final class RepositoryController implements Controller {
             log.atWarn().addKeyValue("repository", repository.name()).log(reason);
         }
         error = reason;
-        Duration pause = Duration.ofSeconds(1L << Math.min(failures++, 6));
+        Duration pause = RETRIES.after(++failures);
         nextPoll = services.clock().instant().plus(Collections.min(List.of(pause, repository.pollInterval())));
     }
 
