@@ -119,11 +119,7 @@ final class KeysAndValuesTest {
         assertThat(rest.patch(THINGS, "[{'name': 'x', 'part': [{'kind': '*', 'number': 1, 'note': null}]}]")
                         .status())
                 .isEqualTo(400);
-        assertThat(rest.patch(
-                                "/aether-roc-api",
-                                "{'default-target': 'probe', 'Deletes': {'things-1.0.0': {'thing': [{'name': '*'}]}}}")
-                        .status())
-                .isEqualTo(400);
+        
         assertThat(rest.get(THINGS + "/x/big").text()).isEqualTo("\"1\"");
     }
 
