@@ -7,7 +7,6 @@ import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
@@ -15,7 +14,6 @@ import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.OtherVersion;
 import dev.trimtab.core.candidate.PendingCommand;
-import dev.trimtab.core.candidate.Step;
 import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.catalog.DenyCheck;
@@ -49,31 +47,22 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,9 +73,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class TransactionService implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TransactionService.class);
-    private static final int COMMENT_MAX = 1000;
-    private static final int KEY_MAX = 200;
-
     private final ConfigStore store;
     private final DryRunChanges dryRuns;
     private final AllocatedValues allocated;
@@ -96,6 +82,7 @@ public final class TransactionService implements AutoCloseable {
     private final VisibleFailures failures;
     private final Targets targets;
     private final Authorizer authorizer;
+    private final RightsCheck rights;
     private final CommandAudit audit;
     private final TransactionSettings settings;
     private final Committer committer;
@@ -137,6 +124,7 @@ public final class TransactionService implements AutoCloseable {
         this.targets = targets;
         this.authorizer = authorizer;
         this.settings = settings;
+        this.rights = new RightsCheck(targets, authorizer, settings.operationsMax());
         this.committer = new Committer(
                 store,
                 Catalogs.of(models, plugins, settings.models(), authorizer),
@@ -255,7 +243,7 @@ public final class TransactionService implements AutoCloseable {
         var stopwatch = new Stopwatch();
         long shown = shown();
         try {
-            CommitResult result = carryOut(command, check(command), key, abandoned, stopwatch);
+            CommitResult result = carryOut(command, rights.check(command), key, abandoned, stopwatch);
             if (Objection.deciding(result.objections()).orElse(null) instanceof Objection.Denial denial) {
                 throw denial.refusal();
             }
@@ -265,7 +253,7 @@ public final class TransactionService implements AutoCloseable {
             return withVisibleEffects(command, result);
         } catch (FailureException refusal) {
             observer.answered(stopwatch.stages(), 0, refusal.failure());
-            audit.failed(command, action, refusal.failure(), isHidden(command));
+            audit.failed(command, action, refusal.failure(), rights.isHidden(command));
             throw failures.of(command.principal(), refusal);
         }
     }
@@ -274,13 +262,6 @@ public final class TransactionService implements AutoCloseable {
         return result.effects().isEmpty()
                 ? result
                 : result.withEffects(effects.seenBy(command.principal(), result.effects()));
-    }
-
-    private boolean isHidden(Command command) {
-        return command.operations().stream()
-                .map(Operation::target)
-                .distinct()
-                .anyMatch(target -> !maySee(command.principal(), target));
     }
 
     /**
@@ -292,7 +273,7 @@ public final class TransactionService implements AutoCloseable {
         Command dryRun = command.asDryRun();
         try {
             return withVisibleEffects(
-                    dryRun, carryOut(dryRun, check(dryRun), IdempotencyKey.NONE, () -> false, new Stopwatch()));
+                    dryRun, carryOut(dryRun, rights.check(dryRun), IdempotencyKey.NONE, () -> false, new Stopwatch()));
         } catch (FailureException e) {
             throw failures.of(command.principal(), e);
         }
@@ -307,7 +288,7 @@ public final class TransactionService implements AutoCloseable {
 
     /** Commits the undo of a commit that was not confirmed. It has no bound on its size. */
     CommitResult commitUndo(Command command) {
-        CommitResult result = carryOut(command, Map.of(), IdempotencyKey.NONE, () -> false, new Stopwatch());
+        CommitResult result = carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch());
         audit.done(command, AuditEvent.Action.ROLLBACK, result);
         return withVisibleEffects(command, result);
     }
@@ -387,7 +368,7 @@ public final class TransactionService implements AutoCloseable {
      * @throws MistakesException with everything that is wrong
      */
     public void examine(Command command) {
-        check(command);
+        rights.check(command);
     }
 
     /**
@@ -397,8 +378,8 @@ public final class TransactionService implements AutoCloseable {
      * @throws FailureException with {@code Malformed} if the command is too large
      */
     public Preview preview(Command command) {
-        checkBounds(command);
-        return preview(command, mistakes -> authorize(command, Action.WRITE, mistakes));
+        rights.checkBounds(command);
+        return preview(command, mistakes -> rights.authorize(command, Action.WRITE, mistakes));
     }
 
     private Preview preview(Command command, Function<Mistakes, List<Operation>> allowedOperations) {
@@ -500,18 +481,18 @@ public final class TransactionService implements AutoCloseable {
         Predicate<TargetId> isGone =
                 target -> !EarlierTargets.areShownTo(principal, authorizer) && earlierTargets.addedBy(target) > index;
         if (transaction.targets().keySet().stream()
-                .noneMatch(target -> maySee(principal, target) && !isGone.test(target))) {
+                .noneMatch(target -> rights.maySee(principal, target) && !isGone.test(target))) {
             throw History.notFound(index).asException();
         }
         Rollback rollback = Rollback.of(transaction, targets);
         Command command = rollback.command(request);
         if (transaction.targets().keySet().stream().anyMatch(isGone)
-                || !mayDoAll(command, Action.ROLLBACK)
-                || !mayDoAll(command, Action.WRITE)) {
+                || !rights.mayDoAll(command, Action.ROLLBACK)
+                || !rights.mayDoAll(command, Action.WRITE)) {
             // Without the places: the history does not show all of them to everybody.
             var denied = new Failure.Denied(
                     principal.subject() + " may not undo transaction " + index + ", or not all of what it changed");
-            audit.failed(command, AuditEvent.Action.ROLLBACK, denied, isHidden(command));
+            audit.failed(command, AuditEvent.Action.ROLLBACK, denied, rights.isHidden(command));
             throw denied.asException();
         }
         rollback.requireNoConflict(place ->
@@ -536,15 +517,6 @@ public final class TransactionService implements AutoCloseable {
         }
     }
 
-    private boolean mayDoAll(Command command, Action action) {
-        return authorize(command, action, new Mistakes(command)).size()
-                == command.operations().size();
-    }
-
-    private boolean maySee(Principal principal, TargetId target) {
-        return authorizer.decide(principal, Action.READ, target).allowsAnything();
-    }
-
     private Revision revision(Command command) {
         return command.operations().stream()
                 .findFirst()
@@ -553,112 +525,13 @@ public final class TransactionService implements AutoCloseable {
                 .orElse(Revision.NONE);
     }
 
-    private Map<TargetId, PendingCommand.DecodedSteps> check(Command command) {
-        checkBounds(command);
-        var mistakes = new Mistakes(command);
-        List<Operation> allowed = authorize(command, Action.WRITE, mistakes);
-        refuseRevisionsOfOthers(command, allowed, mistakes);
-        Map<TargetId, PendingCommand.DecodedSteps> decoded = decode(allowed, mistakes);
-        mistakes.failIfAny();
-        return decoded;
-    }
-
-    /** The answer to a revision that is expected tells whether the target exists, and which one it has. */
-    private void refuseRevisionsOfOthers(Command command, List<Operation> allowed, Mistakes mistakes) {
-        Set<TargetId> expected = new TreeSet<>(command.expected().keySet());
-        allowed.forEach(operation -> expected.remove(operation.target()));
-        expected.removeIf(target -> maySee(command.principal(), target));
-        expected.forEach(target ->
-                mistakes.add(target, List.of(), Targets.notFound(target).failure()));
-    }
-
     /**
      * Refuses more operations than one command may have.
      *
      * @throws FailureException with {@code Malformed}
      */
     public void checkCount(int operations) {
-        if (operations > settings.operationsMax()) {
-            throw new Failure.Malformed(
-                            Path.ROOT,
-                            "the request has " + operations + " operations; at most " + settings.operationsMax()
-                                    + " are allowed")
-                    .asException();
-        }
-    }
-
-    private void checkBounds(Command command) {
-        checkCount(command.operations().size());
-        if (command.comment().length() > COMMENT_MAX || command.idempotencyKey().length() > KEY_MAX) {
-            throw new Failure.Malformed(
-                            Path.ROOT,
-                            "a comment has at most " + COMMENT_MAX + " characters, an idempotency key " + KEY_MAX)
-                    .asException();
-        }
-    }
-
-    /** The operations that the principal may do; the others are mistakes, and nothing more is told of them. */
-    private List<Operation> authorize(Command command, Action action, Mistakes mistakes) {
-        Principal principal = command.principal();
-        Map<TargetId, PolicyDecision> decisions = new HashMap<>();
-        List<Operation> allowed = new ArrayList<>(command.operations().size());
-        for (Operation operation : command.operations()) {
-            PolicyDecision decision = decisions.computeIfAbsent(
-                    operation.target(), target -> authorizer.decide(principal, action, target));
-            if (allows(decision, operation)) {
-                allowed.add(operation);
-            } else {
-                mistakes.add(operation, refusal(principal, operation));
-            }
-        }
-        return allowed;
-    }
-
-    /** A condition writes nothing, and is for whoever may write something there. */
-    private boolean allows(PolicyDecision decision, Operation operation) {
-        if (decision.isEverything()) {
-            return true;
-        }
-        SchemaNode root = targets.findLoaded(operation.target())
-                .map(target -> target.model().root())
-                .orElse(null);
-        PolicyDecision.Access access = decision.access(RulePath.of(root, operation.path()));
-        return operation instanceof Operation.Require
-                ? access != PolicyDecision.Access.NONE
-                : access == PolicyDecision.Access.ALL;
-    }
-
-    /** A target that the principal may not even read does not exist for it. */
-    private Failure refusal(Principal principal, Operation operation) {
-        TargetId target = operation.target();
-        if (!maySee(principal, target)) {
-            return new Failure.NotFound("target " + target + " does not exist");
-        }
-        return new Failure.Denied(principal.subject() + " may not change " + operation.path() + " of target " + target);
-    }
-
-    private Map<TargetId, PendingCommand.DecodedSteps> decode(List<Operation> allowed, Mistakes mistakes) {
-        Map<TargetId, List<Operation>> byTarget = new LinkedHashMap<>();
-        allowed.forEach(operation -> byTarget.computeIfAbsent(operation.target(), _ -> new ArrayList<>())
-                .add(operation));
-        if (byTarget.containsKey(TargetId.SYSTEM)) {
-            // It may add a target or give one another model: the committer knows what the others mean.
-            byTarget.keySet().retainAll(Set.of(TargetId.SYSTEM));
-        }
-        Map<TargetId, PendingCommand.DecodedSteps> decoded = new HashMap<>();
-        byTarget.forEach((target, operations) -> targets.find(target)
-                .ifPresentOrElse(
-                        view -> decoded.put(target, decode(view.snapshot(), operations, mistakes)),
-                        () -> operations.forEach(operation ->
-                                mistakes.add(operation, Targets.notFound(target).failure()))));
-        return decoded;
-    }
-
-    private static PendingCommand.DecodedSteps decode(
-            TargetSnapshot present, List<Operation> operations, Mistakes mistakes) {
-        NormalizedNode root = present.read(YangInstanceIdentifier.of()).orElse(null);
-        return new PendingCommand.DecodedSteps(
-                present.model(), Step.decode(present.model(), root, operations, mistakes));
+        rights.checkCount(operations);
     }
 
     /** Commits what waits already and ends; later commands are refused. */

@@ -1,0 +1,163 @@
+package dev.trimtab.core.transaction;
+
+import dev.trimtab.core.command.Check;
+import static java.util.Objects.requireNonNull;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.PolicyDecision.Access;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Mistakes;
+import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.Step;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** The start of the admission chain, on the caller's thread: bounds, rights, and each value's type. */
+record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
+    private static final int COMMENT_MAX = 1000;
+    private static final int KEY_MAX = 200;
+
+    /**
+     * The steps of a command, by target. None for one of the server's own undos, which have no bounds: the builder decodes them.
+     *
+     * @throws MistakesException with every operation that is not allowed, or does not fit its model
+     */
+    Map<TargetId, PendingCommand.DecodedSteps> check(Command command) {
+        if (!Check.RIGHTS.appliesTo(command.source())) {
+            return Map.of();
+        }
+        checkBounds(command);
+        var mistakes = new Mistakes(command);
+        List<Operation> allowed = authorize(command, Action.WRITE, mistakes);
+        refuseRevisionsOfOthers(command, allowed, mistakes);
+        Map<TargetId, PendingCommand.DecodedSteps> decoded = decode(allowed, mistakes);
+        mistakes.failIfAny();
+        return decoded;
+    }
+
+    /** The answer to a revision that is expected tells whether the target exists, and which one it has. */
+    private void refuseRevisionsOfOthers(Command command, List<Operation> allowed, Mistakes mistakes) {
+        Set<TargetId> expected = new TreeSet<>(command.expected().keySet());
+        allowed.forEach(operation -> expected.remove(operation.target()));
+        expected.removeIf(target -> maySee(command.principal(), target));
+        expected.forEach(target ->
+                mistakes.add(target, List.of(), Targets.notFound(target).failure()));
+    }
+
+    void checkCount(int operations) {
+        if (operations > operationsMax) {
+            throw new Failure.Malformed(
+                            Path.ROOT,
+                            "the request has " + operations + " operations; at most " + operationsMax
+                                    + " are allowed")
+                    .asException();
+        }
+    }
+
+    void checkBounds(Command command) {
+        checkCount(command.operations().size());
+        if (command.comment().length() > COMMENT_MAX || command.idempotencyKey().length() > KEY_MAX) {
+            throw new Failure.Malformed(
+                            Path.ROOT,
+                            "a comment has at most " + COMMENT_MAX + " characters, an idempotency key " + KEY_MAX)
+                    .asException();
+        }
+    }
+
+    /** The operations that the principal may do; the others are mistakes, and nothing more is told of them. */
+    List<Operation> authorize(Command command, Action action, Mistakes mistakes) {
+        Principal principal = command.principal();
+        Map<TargetId, PolicyDecision> decisions = new HashMap<>();
+        List<Operation> allowed = new ArrayList<>(command.operations().size());
+        for (Operation operation : command.operations()) {
+            PolicyDecision decision = decisions.computeIfAbsent(
+                    operation.target(), target -> authorizer.decide(principal, action, target));
+            if (allows(decision, operation)) {
+                allowed.add(operation);
+            } else {
+                mistakes.add(operation, refusal(principal, operation));
+            }
+        }
+        return allowed;
+    }
+
+    /** A condition writes nothing, and is for whoever may write something there. */
+    private boolean allows(PolicyDecision decision, Operation operation) {
+        if (decision.isEverything()) {
+            return true;
+        }
+        SchemaNode root = targets.findLoaded(operation.target())
+                .map(target -> target.model().root())
+                .orElse(null);
+        PolicyDecision.Access access = decision.access(RulePath.of(root, operation.path()));
+        return operation instanceof Operation.Require
+                ? access != PolicyDecision.Access.NONE
+                : access == PolicyDecision.Access.ALL;
+    }
+
+    /** A target that the principal may not even read does not exist for it. */
+    private Failure refusal(Principal principal, Operation operation) {
+        TargetId target = operation.target();
+        if (!maySee(principal, target)) {
+            return new Failure.NotFound("target " + target + " does not exist");
+        }
+        return new Failure.Denied(principal.subject() + " may not change " + operation.path() + " of target " + target);
+    }
+
+    private Map<TargetId, PendingCommand.DecodedSteps> decode(List<Operation> allowed, Mistakes mistakes) {
+        Map<TargetId, List<Operation>> byTarget = new LinkedHashMap<>();
+        allowed.forEach(operation -> byTarget.computeIfAbsent(operation.target(), _ -> new ArrayList<>())
+                .add(operation));
+        if (byTarget.containsKey(TargetId.SYSTEM)) {
+            // It may add a target or give one another model: the committer knows what the others mean.
+            byTarget.keySet().retainAll(Set.of(TargetId.SYSTEM));
+        }
+        Map<TargetId, PendingCommand.DecodedSteps> decoded = new HashMap<>();
+        byTarget.forEach((target, operations) -> targets.find(target)
+                .ifPresentOrElse(
+                        view -> decoded.put(target, decode(view.snapshot(), operations, mistakes)),
+                        () -> operations.forEach(operation ->
+                                mistakes.add(operation, Targets.notFound(target).failure()))));
+        return decoded;
+    }
+
+    private static PendingCommand.DecodedSteps decode(
+            TargetSnapshot present, List<Operation> operations, Mistakes mistakes) {
+        NormalizedNode root = present.read(YangInstanceIdentifier.of()).orElse(null);
+        return new PendingCommand.DecodedSteps(
+                present.model(), Step.decode(present.model(), root, operations, mistakes));
+    }
+
+    boolean mayDoAll(Command command, Action action) {
+        return authorize(command, action, new Mistakes(command)).size()
+                == command.operations().size();
+    }
+
+    boolean maySee(Principal principal, TargetId target) {
+        return authorizer.decide(principal, Action.READ, target).allowsAnything();
+    }
+
+    boolean isHidden(Command command) {
+        return command.operations().stream()
+                .map(Operation::target)
+                .distinct()
+                .anyMatch(target -> !maySee(command.principal(), target));
+    }
+
+}
