@@ -35,11 +35,17 @@
     <module>server/app</module>
     <module>adapters/adapter-kit</module>
     <module>adapters/git</module>
+    <module>adapters/git/simulator</module>
     <module>adapters/netbox</module>
+    <module>adapters/netbox/simulator</module>
     <module>adapters/sd-core</module>
+    <module>adapters/sd-core/simulator</module>
     <module>adapters/ocudu</module>
+    <module>adapters/ocudu/simulator</module>
     <module>adapters/onos</module>
+    <module>adapters/onos/simulator</module>
     <module>adapters/kubernetes</module>
+    <module>adapters/kubernetes/simulator</module>
     <module>adapters/lifecycle</module>
     <module>adapters/provisioning</module>
     <module>client</module>
@@ -365,6 +371,42 @@
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-adapter-kit</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-simulator-git</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-simulator-netbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-simulator-sd-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-simulator-ocudu</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-simulator-onos</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-simulator-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-adapter-kit</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.trimtab</groupId>

@@ -37,5 +37,21 @@
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-adapter-git</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-simulator-kubernetes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-adapter-kit</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -21,5 +21,20 @@
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-aether-2.1</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-simulator-onos</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-fabric</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -42,5 +42,10 @@
       <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-simulator-kubernetes</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -3,7 +3,7 @@ package dev.trimtab.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.fixtures.kubernetes.LocalRepository;
+import dev.trimtab.fixtures.git.LocalRepository;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.ExampleSite;
-import dev.trimtab.fixtures.kubernetes.LocalRepository;
+import dev.trimtab.fixtures.git.LocalRepository;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.nio.file.Path;
 import java.util.Map;

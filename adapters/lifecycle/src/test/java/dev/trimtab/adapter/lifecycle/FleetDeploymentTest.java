@@ -1,0 +1,235 @@
+package dev.trimtab.adapter.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.fake.FakeContext;
+import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.fixtures.kubernetes.FleetStandIn;
+import dev.trimtab.fixtures.kubernetes.KubeStore;
+import dev.trimtab.fixtures.kubernetes.MemoryStore;
+import dev.trimtab.fixtures.kubernetes.SimulatedClusters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The method {@code fleet} against simulated clusters, and what is common to all methods. */
+final class FleetDeploymentTest {
+    private final SimulatedClusters clusters = new SimulatedClusters(3);
+    private final MemoryStore manager = clusters.server().store();
+
+    @TempDir
+    private Path folder;
+
+    private FakeContext context;
+    private RunningAdapter adapter;
+
+    @BeforeEach
+    void deploy() throws IOException {
+        context = RunningAdapter.context(folder);
+        adapter = new RunningAdapter(context, folder);
+        adapter.replace("/", clusters.configuration(List.of("hello")));
+        clusters.names().forEach(cluster -> adapter.expectOn(cluster, "health=ready", "running-version=1.0.0"));
+    }
+
+    @AfterEach
+    void stop() {
+        adapter.close();
+        clusters.close();
+    }
+
+    @Test
+    void eachClusterHasItsOwnVersionAndHealth() {
+        clusters.fleet().setUnhealthy("edge-02", "1.1.0", true);
+
+        adapter.pin("edge-01", "1.1.0");
+        adapter.pin("edge-02", "1.1.0");
+
+        adapter.expectOn("edge-01", "health=ready", "running-version=1.1.0");
+        adapter.expectOn("edge-02", "health=unhealthy", "running-version=1.1.0", "does not have minimum availability");
+        adapter.expect("/systems/system[name=cluster:edge-01]", "status=in-sync");
+        adapter.expect("/systems/system[name=cluster:edge-02]", "status=waiting");
+        assertThat(clusters.fleet().running("edge-03")).isEqualTo(Map.of("hello/hello", "1.0.0"));
+        assertThat(adapter.get("/cluster[name=edge-02]/state")).contains("unhealthy");
+        assertThat(adapter.get("/cluster[name=edge-01]/state")).contains("ready");
+
+        clusters.fleet().setUnhealthy("edge-03", "1.0.0", true);
+        adapter.expectOn("edge-03", "health=unhealthy");
+    }
+
+    @Test
+    void healthOfTheOldVersionDoesNotCountForTheNewOne() {
+        clusters.setDelay(Duration.ofHours(1));
+
+        adapter.pin("edge-01", "1.1.0");
+
+        adapter.expectOn(
+                "edge-01", "wanted-version=1.1.0", "running-version=1.0.0", "health=progressing", "has not sent 1.1.0");
+    }
+
+    @Test
+    void offlineClusterIsUnknownAndCatchesUp() {
+        clusters.fleet().setOffline("edge-01", true);
+        adapter.expectOn("edge-01", "health=unknown");
+        adapter.expect("/cluster[name=edge-01]/state", "connection=offline", "last checked in", "observed=");
+
+        adapter.pin("edge-01", "1.1.0");
+        adapter.expectOn("edge-01", "health=unknown", "wanted-version=1.1.0", "running-version=1.0.0");
+        clusters.fleet().setOffline("edge-01", false);
+
+        adapter.expectOn("edge-01", "health=ready", "running-version=1.1.0");
+    }
+
+    @Test
+    void faultsAreShownAtTheirClusterAndHoldUpNoOther() {
+        clusters.fleet().removeFromRepositories("2.0.0");
+        adapter.update(
+                "/cluster[name=stranger]",
+                "{'method':'fleet','fleet-manager':'simulated','label':[{'name':'tier','value':'edge'}]}");
+        adapter.pin("edge-01", "2.0.0");
+        adapter.pin("edge-02", "1.1.0");
+
+        adapter.expectOn("edge-01", "health=failed", "no chart version found", "running-version=1.0.0");
+        adapter.expect("/cluster[name=stranger]/state", "Fleet has no cluster 'stranger'");
+        adapter.expectOn("edge-02", "health=ready", "running-version=1.1.0");
+    }
+
+    @Test
+    void expiredTokenMakesClustersUnknownAndLosesNoChange() {
+        clusters.server().refuseWith(401);
+        adapter.expect("/cluster[name=edge-03]/state", "Unauthorized", "has expired");
+        adapter.expectOn("edge-03", "health=unknown");
+        adapter.pin("edge-01", "1.1.0");
+
+        clusters.server().refuseWith(0);
+
+        adapter.expectOn("edge-01", "health=ready", "running-version=1.1.0");
+    }
+
+    @Test
+    void chartOfAHostThatIsNotAllowedIsNotDeployedAndRemovesNothing() {
+        context.forbid("elsewhere.example.org");
+
+        adapter.update("/chart[name=hello]", "{'repository':'oci://elsewhere.example.org/charts'}");
+
+        adapter.expectOn("edge-01", "health=failed", "not listed");
+        assertThat(helmOp("edge-01").at("/spec/helm/repo").asText()).contains(SimulatedClusters.REGISTRY);
+    }
+
+    @Test
+    void valuesAreLayeredAndSecretsGoIntoASecret() throws IOException {
+        adapter.update(
+                "/bundle[name=hello]/release[name=hello]",
+                "{'value':[{'path':'a.b','json':'1'},{'path':'a.c\\\\.d','text':'${ x }'},{'path':'a.key','secret':'hunter2'},{'path':'z','text':'bundle'}]}");
+        adapter.update(
+                "/cluster-group[name=edge]/override[bundle=hello][release=hello]",
+                "{'value':[{'path':'a.b','json':'2'},{'path':'z','text':'group'}]}");
+        adapter.update(
+                "/cluster[name=edge-01]/deployment[name=hello]/override[release=hello]",
+                "{'value':[{'path':'z','text':'007'}]}");
+
+        await().untilAsserted(() -> assertThat(helmOp("edge-01").at("/spec/helm/values"))
+                .hasToString("{\"a\":{\"b\":2,\"c.d\":\"${ x }\"},\"z\":\"007\"}"));
+        adapter.expectOn("edge-01", "health=ready");
+        String name = helmOp("edge-01")
+                .at("/spec/helm/valuesFrom/0/secretKeyRef/name")
+                .asText();
+        JsonNode secret =
+                manager.get(KubeKind.SECRET, FleetStandIn.WORKSPACE, name).orElseThrow();
+        assertThat(Base64.getDecoder().decode(secret.at("/data/values.yaml").asText()))
+                .asString()
+                .isEqualTo("{\"a\":{\"key\":\"hunter2\"}}");
+        assertThat(helmOp("edge-01").toString() + context.storage().read("") + adapter.reported())
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void driftIsRepairedAndOtherPeoplesObjectsStay() {
+        manager.apply(FleetStandIn.HELM_OP, FleetStandIn.HELM_OP.object(FleetStandIn.WORKSPACE, "theirs", Map.of()));
+        ObjectNode edited = helmOp("edge-01");
+        edited.withObject("/spec/helm").put("version", "0.1.0");
+
+        manager.apply(FleetStandIn.HELM_OP, edited);
+
+        await().untilAsserted(() ->
+                assertThat(helmOp("edge-01").at("/spec/helm/version").asText()).isEqualTo("1.0.0"));
+        adapter.delete("/deployment[name=hello]");
+        await().untilAsserted(() -> assertThat(manager.list(FleetStandIn.HELM_OP, "", ""))
+                .extracting(KubeStore::name)
+                .containsExactly("theirs"));
+    }
+
+    @Test
+    void clusterThatLeftWhileTheAdapterWasDownIsCleared() throws IOException {
+        adapter.close();
+        ObjectNode configuration = clusters.configuration(List.of("hello"));
+        configuration.withArrayProperty("trimtab-lifecycle:cluster").remove(0);
+        JsonNode untouched = helmOp("edge-02");
+
+        adapter = new RunningAdapter(context, folder);
+        adapter.replace("/", configuration);
+
+        adapter.expectOn("edge-02", "health=ready");
+        await().untilAsserted(
+                        () -> assertThat(clusters.fleet().running("edge-01")).isEmpty());
+        await().untilAsserted(() -> assertThat(context.storage().read("lifecycle/") + adapter.reported())
+                .doesNotContain("edge-01"));
+        assertThat(helmOp("edge-02")).isEqualTo(untouched);
+    }
+
+    @Test
+    void groupsAreMirroredAndOneThatMatchesNothingIsAWarning() {
+        adapter.update("/cluster-group[name=moon]", "{'selector':[{'label':'tier','value':['moon']}]}");
+
+        adapter.expect("/cluster-group[name=moon]/state", "clusters=0", "warning=The group matches no cluster.");
+        adapter.expect("/cluster-group[name=edge]/state", "clusters=3");
+        assertThat(adapter.get("/trimtab-adapter:accounting")).contains("moon", "matches no cluster");
+        await().untilAsserted(() -> assertThat(manager.list(FleetStandIn.CLUSTER_GROUP, "", ""))
+                .singleElement()
+                .asString()
+                .contains("\"key\":\"tier\""));
+
+        adapter.delete("/cluster-group[name=moon]");
+        await().untilAsserted(() -> assertThat(adapter.leaves().toString()).doesNotContain("moon"));
+    }
+
+    @Test
+    void withoutHelmOnlyItsClustersSaySo() throws IOException {
+        adapter.close();
+        adapter = new RunningAdapter(
+                context.setting("helm", folder.resolve("no-helm").toString()), folder);
+        adapter.replace("/", clusters.configuration(List.of("hello")));
+
+        adapter.replace(
+                "/cluster[name=edge-01]",
+                "{'api-server':'" + clusters.server().url() + "','label':[{'name':'tier','value':'edge'}]}");
+
+        adapter.expectOn("edge-01", "health=failed", "Helm cannot be run", "adapters.lifecycle.helm");
+        adapter.expectOn("edge-02", "health=ready");
+        assertThat(manager.list(FleetStandIn.HELM_OP, "", "trimtab.dev/cluster=edge-01"))
+                .isEmpty();
+    }
+
+    @Test
+    void targetCannotChooseTheHelmProgram() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new LifecycleAdapter()
+                        .start(RunningAdapter.context(folder).option("helm", "other")))
+                .withMessageContaining("no option 'helm'");
+    }
+
+    private ObjectNode helmOp(String cluster) {
+        return manager.list(FleetStandIn.HELM_OP, "", "trimtab.dev/cluster=" + cluster)
+                .getFirst();
+    }
+}

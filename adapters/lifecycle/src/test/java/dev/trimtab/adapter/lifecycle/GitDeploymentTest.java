@@ -1,0 +1,144 @@
+package dev.trimtab.adapter.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.adapter.kit.fake.FakeContext;
+import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.fixtures.git.LocalRepository;
+import dev.trimtab.fixtures.kubernetes.ExampleDeployment;
+import dev.trimtab.fixtures.kubernetes.FluxStandIn;
+import dev.trimtab.fixtures.kubernetes.SimulatedApiServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The method {@code git} with a local repository and a stand-in for Flux. The cluster {@code blind} has no credentials. */
+final class GitDeploymentTest {
+    private static final String FILE = "clusters/%s/trimtab/edge/apps.web.yaml";
+
+    private final SimulatedApiServer harbour = new SimulatedApiServer();
+
+    @TempDir
+    private Path folder;
+
+    private FakeContext context;
+    private LocalRepository repository;
+    private FluxStandIn flux;
+    private RunningAdapter adapter;
+
+    @BeforeEach
+    void deploy() throws IOException {
+        repository = LocalRepository.create(folder.resolve("sites.git"));
+        flux = new FluxStandIn(harbour.store(), repository, "clusters/harbour");
+        context = RunningAdapter.context(folder);
+        adapter = new RunningAdapter(context, folder);
+        adapter.replace(
+                "/",
+                ExampleDeployment.hello(
+                        "'repository':'oci://registry.example.org/charts'",
+                        "{'path':'greeting','text':'no: #1'},{'path':'login.password','secret':'hunter2'}",
+                        """
+                'trimtab-lifecycle:config-repo':[{'name':'sites','url':'%s'}],
+                'trimtab-lifecycle:cluster':[{'name':'blind','method':'git','config-repo':'sites'},
+                  {'name':'harbour','method':'git','config-repo':'sites','api-server':'%s'}]""".formatted(repository.folder(), harbour.url())));
+        adapter.expectOn("harbour", "health=progressing", "has not applied the commit");
+        awaitCommits(1);
+        flux.sync();
+        adapter.expectOn("harbour", "health=ready", "running-version=1.0.0");
+    }
+
+    @AfterEach
+    void stop() {
+        adapter.close();
+        harbour.close();
+    }
+
+    @Test
+    void gitGetsOnlyAReferenceToSecrets() {
+        assertThat(repository.files()).containsOnlyKeys(FILE.formatted("blind"), FILE.formatted("harbour"));
+        assertThat(repository.files().toString()).contains("valuesFrom").doesNotContain("hunter2", "password");
+        assertThat(harbour.store().list(KubeKind.SECRET, FluxStandIn.NAMESPACE, ""))
+                .hasSize(1);
+        assertThat(harbour.store()
+                        .list(FluxStandIn.HELM_RELEASE, "", "")
+                        .getFirst()
+                        .at("/spec/values/greeting")
+                        .asText())
+                .isEqualTo("no: #1");
+        adapter.expectOn("blind", "health=unknown", "without credentials");
+        assertThat(adapter.get("/trimtab-adapter:accounting")).contains("Secret values are not sent");
+    }
+
+    @Test
+    void eachTransactionIsOneCommitAndStaleHealthDoesNotCount() {
+        adapter.update("/deployment[name=hello]", "{'version':'1.1.0'}");
+        adapter.update("/deployment[name=hello]", "{'description':'Changes no file.'}");
+        adapter.pin("blind", "2.0.0");
+
+        await().until(() -> repository.files().toString().contains("2.0.0"));
+        assertThat(repository.messages()).hasSize(3);
+        adapter.expectOn("harbour", "health=progressing", "running-version=1.0.0", "has not fetched 1.1.0");
+        flux.fail("1.1.0");
+        flux.sync();
+        adapter.expectOn("harbour", "health=failed", "UpgradeFailed", "running-version=1.0.0");
+    }
+
+    @Test
+    void refusedPushIsShownAndLosesNothing() throws IOException {
+        Path lock = Files.createFile(repository.folder().resolve("refs/heads/main.lock"));
+        adapter.pin("harbour", "1.1.0");
+        adapter.pin("blind", "2.0.0");
+        adapter.expect("/cluster[name=harbour]/state", "sites.git");
+        adapter.expect("/cluster[name=blind]/state", "sites.git");
+
+        Files.delete(lock);
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(repository.files().toString()).contains("1.1.0", "2.0.0"));
+        flux.sync();
+        adapter.expectOn("harbour", "health=ready", "running-version=1.1.0");
+    }
+
+    @Test
+    void repositoryThatIsNotAllowedIsNotUsed() {
+        context.forbid(folder.resolve("other.git").toString());
+
+        adapter.update("/config-repo[name=sites]", "{'url':'" + folder.resolve("other.git") + "'}");
+
+        adapter.expect("/systems/system[name=config-repo:sites]", "status=refused", "not listed");
+    }
+
+    @Test
+    void unreachableClusterIsUnknownAndStillGetsItsCommit() {
+        harbour.close();
+
+        adapter.pin("harbour", "1.1.0");
+
+        awaitCommits(2);
+        adapter.expect("/cluster[name=harbour]/state", "connection=offline", "cannot be reached");
+        adapter.expectOn("harbour", "health=unknown", "running-version=1.0.0");
+    }
+
+    @Test
+    void removedClustersLeaveNothingBehind() {
+        adapter.replace("/", "{}");
+
+        await().untilAsserted(
+                        () -> assertThat(context.storage().read("lifecycle/")).isEmpty());
+        assertThat(repository.files()).isEmpty();
+        assertThat(repository.messages()).hasSize(2);
+        assertThat(harbour.store().list(KubeKind.SECRET, "", "")).isEmpty();
+        await().untilAsserted(() -> assertThat(adapter.leaves()).isEmpty());
+    }
+
+    private void awaitCommits(int count) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(repository.messages()).hasSize(count));
+    }
+}
