@@ -15,6 +15,8 @@
   <properties>
     <!-- Tests read it, so they run again when it changes. -->
     <maven.build.cache.input.1>../../README.md</maven.build.cache.input.1>
+    <!-- The longest test, ClusterFaultsTest, begins early, and the others run beside it. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

@@ -1,6 +1,7 @@
 package dev.trimtab.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,13 +10,16 @@ import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The served OpenAPI documents keep every operation, parameter, response, member and enumerated value of a release. */
 class OpenApiTest {
@@ -26,22 +30,32 @@ class OpenApiTest {
     /** Members whose values programs depend on. Bounds and patterns may grow wider, so only their presence counts. */
     private static final Set<String> NAMES = Set.of("operationId", "$ref", "enum", "type", "in");
 
-    @ParameterizedTest
-    @EnumSource(from = "FORMAT_2")
+    @TestFactory
     @Tag("slow")
-    void nothingIsRemoved(Release release, @TempDir Path folder) throws IOException {
-        Path released = release.unpackApi(folder.resolve("released"));
-        try (ServerProcess server = Release.startToday(folder.resolve("server"));
-                var clients = new Clients(server)) {
-            for (String name : DOCUMENTS) {
-                String path = "openapi/" + name + ".json";
-                JsonNode before = JSON.readTree(released.resolve(path).toFile());
+    Stream<DynamicTest> nothingIsRemoved(@TempDir Path folder) {
+        Map<String, JsonNode> served = servedDocuments(folder.resolve("server"));
+        return Stream.of(Release.values())
+                .filter(release -> release != Release.FORMAT_1)
+                .map(release -> dynamicTest(release.toString(), () -> {
+                    Path released = release.unpackApi(folder.resolve(release.name()));
+                    for (var document : served.entrySet()) {
+                        JsonNode before = JSON.readTree(
+                                released.resolve(document.getKey()).toFile());
+                        assertThat(removed(before, document.getValue()))
+                                .as("removed from %s", document.getKey())
+                                .isEmpty();
+                    }
+                }));
+    }
 
-                assertThat(removed(
-                                before, clients.rest("GET", "/" + path, "", "").body()))
-                        .as("removed from %s", path)
-                        .isEmpty();
-            }
+    private static Map<String, JsonNode> servedDocuments(Path folder) {
+        try (ServerProcess server = Release.startToday(folder);
+                var clients = new Clients(server)) {
+            return DOCUMENTS.stream()
+                    .map(name -> "openapi/" + name + ".json")
+                    .collect(Collectors.toMap(
+                            path -> path,
+                            path -> clients.rest("GET", "/" + path, "", "").body()));
         }
     }
 

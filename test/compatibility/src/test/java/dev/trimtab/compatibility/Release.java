@@ -1,6 +1,7 @@
 package dev.trimtab.compatibility;
 
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Jars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ enum Release {
     FORMAT_4("5da8ead9");
 
     static final Path HOME = Path.of(System.getProperty("trimtab.home"));
-    /** Runs today's server. */
+    /** Runs today's server from its jar alone, without the cache that {@link #startToday} uses. */
     static final List<String> SERVER = List.of(
             System.getProperty("java.home") + "/bin/java",
             "--sun-misc-unsafe-memory-access=allow",
@@ -36,7 +37,7 @@ enum Release {
 
     /** Starts today's server on the folder {@code data} in {@code folder}. */
     static ServerProcess startToday(Path folder) {
-        return ServerProcess.start(SERVER, folder, Map.of());
+        return ServerProcess.start(Jars.command("server/app/target/trimtab-server.jar", "768m"), folder, Map.of());
     }
 
     /** Unpacks the server's and the adapter's folders, and in {@code expected} what the release answered. */

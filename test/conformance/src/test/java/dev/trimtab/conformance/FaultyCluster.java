@@ -110,10 +110,16 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
         return "node-" + node;
     }
 
-    /** Snapshots come often, so that a node that was away needs one. */
+    /** Snapshots come often, so that a node that was away needs one. Commits time out as in production, and the clients allow for it. */
     @Override
     public Map<String, String> settings() {
-        return Map.of("cluster-snapshot-kibibytes", "128", "cluster-election-timeout-ms", "1000");
+        return Map.of(
+                "cluster-snapshot-kibibytes",
+                "128",
+                "cluster-election-timeout-ms",
+                "1000",
+                "commit-timeout-ms",
+                "5000");
     }
 
     LocalCluster cluster() {

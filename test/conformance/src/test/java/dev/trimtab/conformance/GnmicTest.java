@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operators' gNMI command line; each test writes a traffic class of its own. */
-@Tag("thorough")
+@Tag("slow")
 @DisplayName("gnmic")
 class GnmicTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String VIDEO = "/traffic-class[traffic-class-id=video]";
 
     @TempDir

@@ -2,6 +2,7 @@ package dev.trimtab.conformance;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.trimtab.testing.Jars;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -67,31 +68,9 @@ record Program(List<String> command, Map<String, String> environment) {
         return installed(name, name);
     }
 
-    /** A jar of this project, run by the JDK of the test. It starts sooner where {@code ./trimtab build} has made a cache for it. */
+    /** A jar of this project. */
     static Program jar(String path) {
-        Path jar = HOME.resolve(path);
-        Path cache = HOME.resolve(path.replace(".jar", ".aot"));
-        var java = new Program(
-                List.of(
-                        System.getProperty("java.home") + "/bin/java",
-                        "--sun-misc-unsafe-memory-access=allow", // as ./trimtab does
-                        "-XX:TieredStopAtLevel=1",
-                        "-Xmx512m"),
-                Map.of());
-        // The JVM does not notice that a cache is older than its jar: it would run the old classes.
-        Path cli = HOME.resolve("cli/target/trimtab-cli.jar");
-        if (cache.toFile().lastModified()
-                > Math.max(jar.toFile().lastModified(), cli.toFile().lastModified())) {
-            java = java.with("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off");
-            if (!jar.equals(cli)) { // the server's cache fits only the options and the class path of ./trimtab up
-                return java.with(
-                        "@" + HOME.resolve("distribution/server.options"),
-                        "-cp",
-                        jar + ":" + cli,
-                        "dev.trimtab.app.Main");
-            }
-        }
-        return java.with("-jar", jar.toString());
+        return new Program(Jars.command(path, "512m"), Map.of());
     }
 
     /** The same program with further first arguments. */

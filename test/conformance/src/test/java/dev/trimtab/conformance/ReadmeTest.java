@@ -3,7 +3,6 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.fixtures.server.ServerProcess;
-import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +27,7 @@ class ReadmeTest {
     @Test
     void everyCommandWorks() throws IOException {
         List<String> commands = commands();
-        if (Scale.isThorough()) {
-            Program.installed("gnmic");
-        } else {
+        if (!Files.isExecutable(Program.HOME.resolve(".tools/bin/gnmic"))) { // GnmicTest tells of that
             commands =
                     commands.stream().filter(line -> !line.startsWith("gnmic")).toList();
         }

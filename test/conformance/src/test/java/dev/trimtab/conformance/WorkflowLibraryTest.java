@@ -133,7 +133,7 @@ class WorkflowLibraryTest {
     }
 
     private static JsonNode onboarding(String imsi, String status) {
-        return await().atMost(Duration.ofSeconds(20)).until(() -> find(imsi, status), JsonNode::isObject);
+        return await().until(() -> find(imsi, status), JsonNode::isObject);
     }
 
     private static JsonNode find(String imsi, String status) {
@@ -160,7 +160,7 @@ class WorkflowLibraryTest {
         core.register(foreign);
 
         onboarding(fitting, "completed");
-        await().atMost(Duration.ofSeconds(20)).until(() -> isServed(fitting));
+        await().until(() -> isServed(fitting));
         JsonNode asking = onboarding(foreign, "running");
         assertThat(asking.at("/waiting/question").asText()).contains(foreign + " does not fit site berlin");
         assertThat(isServed(foreign)).isFalse();
@@ -168,7 +168,7 @@ class WorkflowLibraryTest {
         clients.rest("POST", url(asking) + "/approval", "{\"approved\": true}", "");
 
         assertThat(end(asking).path("status").asText()).isEqualTo("completed");
-        await().atMost(Duration.ofSeconds(20)).until(() -> isServed(foreign));
+        await().until(() -> isServed(foreign));
     }
 
     @Test
@@ -176,8 +176,7 @@ class WorkflowLibraryTest {
         core.failNextWrites(1000, 503);
         JsonNode started = start("slice-from-template", """
                 {"target":"acme","site":"berlin","name":"gate","template":"video-slice","values":{"upf":"upf-video","sd":"010204"}}""");
-        await().atMost(Duration.ofSeconds(10))
-                .until(() -> get(url(started)).at("/waiting/for").asText().contains("the backends to confirm"));
+        await().until(() -> get(url(started)).at("/waiting/for").asText().contains("the backends to confirm"));
         assertThat(core.object(Kind.NETWORK_SLICE, "gate")).isEmpty();
 
         core.behave();
