@@ -33,6 +33,11 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("dev.trimtab.core..", "dev.trimtab.engine..");
 
+    /** This module has the class paths of the server, its adapters and the command line. */
+    @ArchTest
+    static final ArchRule NO_PROGRAM_CARRIES_A_SIMULATOR =
+            noClasses().should().resideInAPackage("dev.trimtab.fixtures..");
+
     @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
             slices().matching("dev.trimtab.(**)").should().beFreeOfCycles();

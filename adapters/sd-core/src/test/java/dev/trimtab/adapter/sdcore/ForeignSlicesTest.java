@@ -66,8 +66,10 @@ class ForeignSlicesTest extends PhoneFixture {
         makeByHand("zz", "000011");
         assertThat(attach(A).passes(ANY)).isTrue();
 
+        // The status is "waiting" before the first check too.
+        await().untilAsserted(() -> assertThat(system(acme).path("reason").asText())
+                .contains("'zz'", "hall-alpha", "DELETE " + path("zz")));
         awaitStatus("waiting");
-        assertThat(system(acme).path("reason").asText()).contains("'zz'", "hall-alpha", "DELETE " + path("zz"));
 
         acme.filter("payroll", "203.0.113.0/24", true);
         apply(acme);
