@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.store.tls.TestCertificate;
+import dev.trimtab.testing.Timeouts;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -112,7 +112,7 @@ class HttpsTest {
 
             first.close();
 
-            await().atMost(Duration.ofSeconds(10)).until(() -> {
+            await().until(() -> {
                 HttpResponse<InputStream> next = client.send(events, BodyHandlers.ofInputStream());
                 next.body().close();
                 return next.statusCode() == 200;
@@ -123,7 +123,7 @@ class HttpsTest {
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.restPort() + path))
                 .header("Authorization", authorization)
-                .timeout(Duration.ofSeconds(30));
+                .timeout(Timeouts.COMMIT.multipliedBy(2));
     }
 
     private HttpClient client(HttpClient.Version version) throws Exception {

@@ -3,6 +3,7 @@ package dev.trimtab.app;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.testing.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -84,6 +85,8 @@ final class RunningServer implements AutoCloseable {
                 folder.resolve("data").toString(),
                 "plugins",
                 folder.resolve("plugins").toString(),
+                "commit-timeout-ms",
+                Timeouts.COMMIT_MILLIS,
                 "gnmi-port",
                 "0",
                 "rest-port",

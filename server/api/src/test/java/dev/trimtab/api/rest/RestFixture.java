@@ -53,6 +53,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.Workflows;
@@ -157,7 +158,7 @@ public final class RestFixture implements AutoCloseable {
                 this::accessAndCount,
                 audit,
                 clock,
-                TransactionSettings.DEFAULT);
+                TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT));
         transactions.start();
         TestAccounts.begin(store, USERS);
 

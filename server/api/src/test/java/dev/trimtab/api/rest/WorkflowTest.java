@@ -8,7 +8,6 @@ import dev.trimtab.api.identity.Account;
 import dev.trimtab.api.identity.TestAccounts;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -57,8 +56,7 @@ final class WorkflowTest {
     }
 
     private static JsonNode until(String id, String status) {
-        return await().atMost(Duration.ofSeconds(10))
-                .until(
+        return await().until(
                         () -> rest.get(INSTANCES + id).json(),
                         json -> json.get("status").asText().equals(status));
     }
@@ -241,8 +239,7 @@ final class WorkflowTest {
                 "{'traffic-class': [{'traffic-class-id': 'a', 'qci': 7}, {'traffic-class-id': 'b', 'qci': 7},"
                         + " {'traffic-class-id': 'c', 'qci': 8}]}");
 
-        await().atMost(Duration.ofSeconds(10))
-                .until(
+        await().until(
                         () -> rest.get("/api/v1/workflow-instances?workflow=follow&status=completed")
                                 .json(),
                         json -> json.get("total").asInt() == 2);

@@ -55,7 +55,7 @@ class KilledProcessTest {
     /** Reads all transactions there are and gives the index of the first. */
     private long firstOfAllUpTo(long acknowledged) {
         try (var store = RaftConfigStore.open(
-                RaftSettings.singleNode(folder, TestKey.KEY).withBounds(WriterProcess.SMALL_FILES))) {
+                TestSettings.singleNode(folder, TestKey.KEY).withBounds(WriterProcess.SMALL_FILES))) {
             long first = store.firstIndex();
             var transactions = store.read(1, Integer.MAX_VALUE);
             assertThat(transactions).hasSizeGreaterThanOrEqualTo(Math.toIntExact(acknowledged + 1 - first));

@@ -32,6 +32,6 @@ class RestoredTermsTest {
 
     private RaftConfigStore restore(StoreState state, Path folder) throws IOException {
         Files.write(folder.resolve(Origin.NAME), Origin.encode(state, key));
-        return RaftConfigStore.open(RaftSettings.singleNode(folder, key));
+        return RaftConfigStore.open(TestSettings.singleNode(folder, key));
     }
 }

@@ -207,8 +207,7 @@ class StoreRestartTest {
     }
 
     private RaftConfigStore open(RaftSettings.Bounds bounds) {
-        return RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY)
-                .withBounds(bounds)
-                .withTimeouts(Duration.ofSeconds(20), Duration.ofSeconds(5)));
+        return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY)
+                .withBounds(bounds));
     }
 }

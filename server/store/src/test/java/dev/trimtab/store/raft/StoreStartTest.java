@@ -58,7 +58,7 @@ class StoreStartTest {
         byte[] log = Files.readAllBytes(segment());
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> RaftConfigStore.open(RaftSettings.singleNode(folder, DataKey.random())))
+                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(folder, DataKey.random())))
                 .withMessageContaining("is encrypted with another key");
 
         assertThat(segment()).hasBinaryContent(log);
@@ -79,7 +79,7 @@ class StoreStartTest {
         Path file = Files.writeString(folder.resolve("file"), "");
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> RaftConfigStore.open(RaftSettings.singleNode(file, TestKey.KEY)))
+                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(file, TestKey.KEY)))
                 .withMessageContaining("cannot be written");
     }
 
@@ -92,7 +92,7 @@ class StoreStartTest {
                 .isFalse();
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> RaftConfigStore.open(RaftSettings.singleNode(readOnly, TestKey.KEY)))
+                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(readOnly, TestKey.KEY)))
                 .withMessageContaining("cannot be written: permission denied");
     }
 
@@ -263,8 +263,7 @@ class StoreStartTest {
     }
 
     private RaftConfigStore open(RaftSettings.Bounds bounds) {
-        return RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY)
-                .withBounds(bounds)
-                .withTimeouts(Duration.ofSeconds(20), Duration.ofSeconds(5)));
+        return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY)
+                .withBounds(bounds));
     }
 }
