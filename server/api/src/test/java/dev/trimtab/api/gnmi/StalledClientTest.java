@@ -46,8 +46,7 @@ class StalledClientTest {
                 client.update(target, "/box/size", "5");
 
                 assertThat(other.change()).containsExactly("/box/size=5");
-                await()
-                        .untilAsserted(
+                await().untilAsserted(
                                 () -> assertThat(fixture.server.subscriptions()).isEqualTo(1));
             }
         }

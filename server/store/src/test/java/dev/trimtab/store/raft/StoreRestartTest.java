@@ -20,7 +20,6 @@ import dev.trimtab.model.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -207,7 +206,6 @@ class StoreRestartTest {
     }
 
     private RaftConfigStore open(RaftSettings.Bounds bounds) {
-        return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY)
-                .withBounds(bounds));
+        return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY).withBounds(bounds));
     }
 }

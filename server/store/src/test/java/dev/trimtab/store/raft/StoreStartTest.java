@@ -14,7 +14,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -263,7 +262,6 @@ class StoreStartTest {
     }
 
     private RaftConfigStore open(RaftSettings.Bounds bounds) {
-        return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY)
-                .withBounds(bounds));
+        return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY).withBounds(bounds));
     }
 }
