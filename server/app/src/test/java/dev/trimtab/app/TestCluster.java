@@ -80,6 +80,7 @@ public final class TestCluster implements AutoCloseable {
         settings.put("cluster-key", certificate.key().toString());
         settings.put("cluster-authorities", certificate.certificate().toString());
         settings.put("cluster-election-timeout-ms", "2000");
+        settings.put("commit-timeout-ms", "30000"); // a request to a node without a quorum waits this long
         return settings;
     }
 
