@@ -84,7 +84,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>dev/trimtab/adapter/kit/testing/**</include>
+                <include>dev/trimtab/fixtures/**</include>
               </includes>
             </configuration>
           </execution>

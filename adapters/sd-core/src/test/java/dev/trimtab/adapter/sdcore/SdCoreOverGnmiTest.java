@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.adapter.kit.AdapterServer;
 import dev.trimtab.adapter.kit.AdapterSettings;
-import dev.trimtab.adapter.kit.testing.GnmiTestClient;
+import dev.trimtab.fixtures.GnmiTestClient;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import io.grpc.Status;

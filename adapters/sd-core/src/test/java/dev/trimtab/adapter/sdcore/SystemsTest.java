@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.adapter.kit.AdapterServer;
 import dev.trimtab.adapter.kit.AdapterSettings;
-import dev.trimtab.adapter.kit.testing.Followed;
-import dev.trimtab.adapter.kit.testing.GnmiTestClient;
+import dev.trimtab.fixtures.Followed;
+import dev.trimtab.fixtures.GnmiTestClient;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.ModelData;
