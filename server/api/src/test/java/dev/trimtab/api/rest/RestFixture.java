@@ -21,6 +21,7 @@ import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -55,7 +56,6 @@ import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
 import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.runtime.Library;
-import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -177,7 +177,7 @@ public final class RestFixture implements AutoCloseable {
                 new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
                 identities,
                 Optional.empty(),
-                Login.Source.NONE,
+                CredentialSource.NONE,
                 library,
                 memory,
                 supervisor,

@@ -3,6 +3,7 @@ package dev.trimtab.api.workflow;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.api.identity.Account;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -28,7 +29,6 @@ import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Library;
-import dev.trimtab.workflow.runtime.Login;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +92,7 @@ final class Configured implements AutoCloseable {
                         _ -> hasBackends,
                         () -> Instant.now().plus(ahead),
                         library,
-                        Login.Source.NONE),
+                        CredentialSource.NONE),
                 models,
                 authorizer);
     }

@@ -3,10 +3,11 @@ package dev.trimtab.southbound.adapter;
 import com.google.common.net.InetAddresses;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.AdapterAccess;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -100,11 +101,11 @@ final class ListedAccess implements Access {
                                 : one.equals(name))) {
             throw refusal("credentials", name);
         }
-        Path folder = credentials.resolve(name);
-        if (!Files.isDirectory(folder)) {
-            throw new BackendRefusedException("the server's folder of credentials has no folder " + name);
+        try {
+            return Credentials.folder(credentials, name);
+        } catch (CredentialsException e) {
+            throw new BackendRefusedException(e.getMessage());
         }
-        return folder;
     }
 
     private static BackendRefusedException refusal(String list, String value) {
