@@ -12,7 +12,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -340,8 +339,7 @@ class RolesTest {
                         .toString());
         ok("PUT", "/aether/v2.1.x/umbrella/traffic-class/parasol", "{'qci': 4, 'description': 'wesker'}");
 
-        JsonNode ended = await().atMost(Duration.ofSeconds(20))
-                .until(
+        JsonNode ended = await().until(
                         () -> ok("GET", "/api/v1/workflow-instances?workflow=note&status=completed", ""),
                         json -> json.path("total").asInt() == 1);
         String path =

@@ -33,6 +33,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.testing.Timeouts;
 import io.grpc.Context;
 import java.io.IOException;
 import java.time.Clock;
@@ -95,7 +96,7 @@ final class GnmiFixture implements AutoCloseable {
                 targets,
                 authorizer,
                 clock,
-                TransactionSettings.DEFAULT.withOperationsMax(1000));
+                TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT).withOperationsMax(1000));
         transactions.start();
         timer = supervisor.start(transactions.confirmedCommits().timer());
         southbound = new Southbound(store, targets, connector, clock, "test");

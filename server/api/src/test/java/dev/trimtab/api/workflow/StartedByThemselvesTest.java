@@ -53,7 +53,7 @@ final class StartedByThemselvesTest {
     }
 
     private static void awaitCompleted(Workflows workflows, int count) {
-        await().atMost(Duration.ofSeconds(10)).until(() -> completed(workflows) >= count);
+        await().until(() -> completed(workflows) >= count);
     }
 
     private static int completed(Workflows workflows) {
@@ -197,7 +197,7 @@ final class StartedByThemselvesTest {
             long last = server.store.lastIndex();
             server.put(Configured.ACME, "/site[site-id=rome]", "{\"display-name\": \"Rome\"}");
 
-            await().atMost(Duration.ofSeconds(10)).until(() -> server.store.lastIndex() == last + 2);
+            await().until(() -> server.store.lastIndex() == last + 2);
         }
     }
 }

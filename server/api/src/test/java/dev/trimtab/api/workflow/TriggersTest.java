@@ -44,7 +44,7 @@ final class TriggersTest {
     }
 
     private static void awaitInstances(Workflows workflows, int count) {
-        await().atMost(Duration.ofSeconds(10)).until(() -> instances(workflows).size() == count);
+        await().until(() -> instances(workflows).size() == count);
     }
 
     private void report(String imsi, String connected) {

@@ -59,7 +59,7 @@ class ClusterStoreTest implements ConfigStoreContract {
                 address, "127.0.0.1", "n", requireNonNull(tls), List.of(), Duration.ofMillis(50), 1 << 20, 1);
         var smallFiles = new RaftSettings.Bounds(16 * 1024, 64 * 1024, 1024 * 1024, 8);
         MemberFolder data = MemberFolder.open(
-                cluster, RaftSettings.singleNode(folder, TestKey.KEY).withBounds(smallFiles));
+                cluster, TestSettings.singleNode(folder, TestKey.KEY).withBounds(smallFiles));
         try {
             Membership membership =
                     data.membership().isPresent() ? data.membership().get() : data.createCluster();

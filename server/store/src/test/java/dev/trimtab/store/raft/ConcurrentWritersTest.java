@@ -14,6 +14,6 @@ class ConcurrentWritersTest {
 
     @Test
     void everybodyIsToldWhatBecameOfEachChange() throws Exception {
-        ConcurrentWriters.check(RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY)), 1, CHANGES);
+        ConcurrentWriters.check(RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY)), 1, CHANGES);
     }
 }

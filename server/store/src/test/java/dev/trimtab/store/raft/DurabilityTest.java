@@ -32,7 +32,7 @@ class DurabilityTest {
         List<Instant[]> commits = new ArrayList<>();
 
         try (var events = new RecordingStream();
-                var store = RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY))) {
+                var store = RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY))) {
             events.enable("jdk.FileForce").withoutThreshold();
             events.onEvent("jdk.FileForce", forces::add);
             events.setReuse(false);
@@ -57,7 +57,7 @@ class DurabilityTest {
 
     @Test
     void replayedLogIsForcedOnceAndNotOnceAnEntry() {
-        try (var store = RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY))) {
+        try (var store = RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY))) {
             for (int i = 0; i < COMMITS; i++) {
                 store.commit(List.of(proposal(LEAF_1, i, "x")));
             }
@@ -69,7 +69,7 @@ class DurabilityTest {
             events.onEvent("jdk.FileForce", forces::add);
             events.setReuse(false);
             events.startAsync();
-            try (var store = RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY))) {
+            try (var store = RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY))) {
                 await().untilAsserted(() -> assertThat(store.lastIndex()).isEqualTo(COMMITS));
             }
             events.stop();
