@@ -119,7 +119,7 @@ final class KeysAndValuesTest {
         assertThat(rest.patch(THINGS, "[{'name': 'x', 'part': [{'kind': '*', 'number': 1, 'note': null}]}]")
                         .status())
                 .isEqualTo(400);
-        
+
         assertThat(rest.get(THINGS + "/x/big").text()).isEqualTo("\"1\"");
     }
 

@@ -77,7 +77,6 @@ final class TargetsTest {
         assertThat(deleted.status()).isEqualTo(200);
         assertThat(rest.get(TARGETS + "/acme").status()).isEqualTo(404);
         assertThat(rest.delete(TARGETS + "/acme").status()).isEqualTo(404);
-        
     }
 
     @Test

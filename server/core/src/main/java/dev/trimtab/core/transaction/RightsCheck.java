@@ -1,15 +1,13 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.command.Check;
-import static java.util.Objects.requireNonNull;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Step;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -64,8 +62,7 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
         if (operations > operationsMax) {
             throw new Failure.Malformed(
                             Path.ROOT,
-                            "the request has " + operations + " operations; at most " + operationsMax
-                                    + " are allowed")
+                            "the request has " + operations + " operations; at most " + operationsMax + " are allowed")
                     .asException();
         }
     }
@@ -159,5 +156,4 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
                 .distinct()
                 .anyMatch(target -> !maySee(command.principal(), target));
     }
-
 }

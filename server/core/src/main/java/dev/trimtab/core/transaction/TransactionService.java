@@ -288,7 +288,8 @@ public final class TransactionService implements AutoCloseable {
 
     /** Commits the undo of a commit that was not confirmed. It has no bound on its size. */
     CommitResult commitUndo(Command command) {
-        CommitResult result = carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch());
+        CommitResult result =
+                carryOut(command, rights.check(command), IdempotencyKey.NONE, () -> false, new Stopwatch());
         audit.done(command, AuditEvent.Action.ROLLBACK, result);
         return withVisibleEffects(command, result);
     }

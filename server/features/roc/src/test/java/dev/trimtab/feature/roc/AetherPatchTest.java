@@ -33,22 +33,24 @@ final class AetherPatchTest {
     }
 
     @Test
-void starDoesNotStandForEveryEntry() {
-rest.put("/probe/v1.0.x/probe/things/thing/x", "{'big': '1'}");
+    void starDoesNotStandForEveryEntry() {
+        rest.put("/probe/v1.0.x/probe/things/thing/x", "{'big': '1'}");
 
-assertThat(patch("{'default-target': 'probe', 'Deletes': {'things-1.0.0': {'thing': [{'name': '*'}]}}}").status()).isEqualTo(400);
-assertThat(rest.get("/probe/v1.0.x/probe/things/thing/x/big").text()).isEqualTo("\"1\"");
-}
+        assertThat(patch("{'default-target': 'probe', 'Deletes': {'things-1.0.0': {'thing': [{'name': '*'}]}}}")
+                        .status())
+                .isEqualTo(400);
+        assertThat(rest.get("/probe/v1.0.x/probe/things/thing/x/big").text()).isEqualTo("\"1\"");
+    }
 
-@Test
-void removedTargetIsNoLongerListed() {
-rest.delete("/api/v1/targets/other");
+    @Test
+    void removedTargetIsNoLongerListed() {
+        rest.delete("/api/v1/targets/other");
 
-assertThat(rest.get("/targets").text()).contains("acme").doesNotContain("other");
-}
+        assertThat(rest.get("/targets").text()).contains("acme").doesNotContain("other");
+    }
 
-@Test
-void objectsOfSeveralTargetsAreOneTransaction() {
+    @Test
+    void objectsOfSeveralTargetsAreOneTransaction() {
         Answer answer = patch("""
                 {'default-target': 'acme', 'Extensions': {'change-name-100': 'first'},
                  'Updates': {
