@@ -1,6 +1,6 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
-import { Basket } from '../basket/basket';
+import { Basket } from './basket';
 import { parsePath } from '../model/path';
 import { Configurations, ListQuery, Page } from './configurations';
 import { Http } from './http';

@@ -3,7 +3,7 @@ import { FieldTree, FormField, FormRoot, ValidationError } from '@angular/forms/
 import { Operation } from '../api/change-sets';
 import { Configurations } from '../api/configurations';
 import { Violation } from '../api/problem';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { Field, Part } from '../model/fields';
 import { brief, label, titleOf } from '../model/names';
 import { child, contains, descend, formatPath, parsePath, Path } from '../model/path';

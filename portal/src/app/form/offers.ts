@@ -3,7 +3,7 @@ import { Operation } from '../api/change-sets';
 import { Configurations, Pick } from '../api/configurations';
 import { Rights } from '../api/rights';
 import { Schemas } from '../api/schemas';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { columns } from '../model/columns';
 import { quoted } from '../model/filter';
 import { inSentence, titleOf } from '../model/names';

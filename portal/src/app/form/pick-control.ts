@@ -102,7 +102,7 @@ export class PickControl implements FormValueControl<string> {
     const isKnown = this.shown()?.values.some(({ value }) => value === this.value());
     let made: string | undefined;
     await this.attempt.run(async () => {
-      const { askForEntry } = await import('./new-entry');
+      const { askForEntry } = await import('../guide/new-entry');
       made = await askForEntry(this.injector, { source, text: isKnown ? '' : this.value(), isGuided: this.isGuided(), keeper: this.keeper });
     });
     this.focus();

@@ -1,7 +1,7 @@
 import { Component, computed, inject, input, signal } from '@angular/core';
 import { Configurations } from '../api/configurations';
 import { Schemas } from '../api/schemas';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { entryOf, near, Path } from '../model/path';
 import { keysOf } from '../model/schema';
 import { Attempt } from '../ui/attempt';

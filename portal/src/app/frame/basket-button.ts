@@ -1,6 +1,6 @@
 import { Component, computed, inject } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { latest } from '../ui/latest';
 
 /** Leads to the changes that are not committed, and always says how many there are. */

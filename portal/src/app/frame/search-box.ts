@@ -3,7 +3,7 @@ import { MatAutocompleteModule, MatAutocompleteSelectedEvent } from '@angular/ma
 import { Params, Router } from '@angular/router';
 import { Search } from '../api/search';
 import { Transactions } from '../api/transactions';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { grouped } from '../model/hits';
 import { pageOf } from '../ui/place-link';
 import { Icon } from '../ui/icon';

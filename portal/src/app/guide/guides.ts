@@ -6,7 +6,7 @@ import { Rights } from '../api/rights';
 import { Schemas } from '../api/schemas';
 import { SYSTEM, TARGETS } from '../api/targets';
 import { Transactions } from '../api/transactions';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { Mistake } from '../form/mistakes';
 import { Field, layout } from '../model/fields';
 import { Answers, entriesOf, Guide, hostOf, leavesOf, Made, operationOf, placeOf, Question } from '../model/guide';

@@ -2,7 +2,7 @@ import { Component, computed, inject, input, resource } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Configurations } from '../api/configurations';
 import { ModelId, Schemas } from '../api/schemas';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { titleOf } from '../model/names';
 import { entryOf, formatPath, near, Path } from '../model/path';
 import { keysOf } from '../model/schema';

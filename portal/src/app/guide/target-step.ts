@@ -2,7 +2,7 @@ import { afterNextRender, Component, computed, inject, input, signal } from '@an
 import { form, FormField, FormRoot, pattern, required } from '@angular/forms/signals';
 import { ModelId } from '../api/schemas';
 import { SYSTEM, TARGET_NAME, TARGETS } from '../api/targets';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 import { inSentence } from '../model/names';
 import { entryOf, formatPath } from '../model/path';
 import { Attempt } from '../ui/attempt';

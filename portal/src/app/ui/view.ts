@@ -2,7 +2,7 @@ import { Component, computed, inject, Signal } from '@angular/core';
 import { toSignal } from '@angular/core/rxjs-interop';
 import { ActivatedRoute, RouterLink } from '@angular/router';
 import { Query } from '../api/http';
-import { Basket } from '../basket/basket';
+import { Basket } from '../api/basket';
 
 export interface View {
   /** Of the past; nothing for the present. */

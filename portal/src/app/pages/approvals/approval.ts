@@ -3,7 +3,7 @@ import { Router, RouterLink } from '@angular/router';
 import { Approvals, approvers } from '../../api/approvals';
 import { Session } from '../../api/session';
 import { editsOf } from '../../api/transactions';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { AcceptEffects } from '../../ui/accept-effects';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';

@@ -5,7 +5,7 @@ import { Edit, Operation } from '../../api/change-sets';
 import { Events, isAbout } from '../../api/events';
 import { writeAccess } from '../../api/rights';
 import { Found, State, SYSTEM, SystemState, Targets, TARGETS } from '../../api/targets';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { inSentence, label, plural, withoutModule } from '../../model/names';
 import { child, formatPath } from '../../model/path';
 import { Ago } from '../../ui/ago';

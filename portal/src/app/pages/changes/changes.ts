@@ -2,7 +2,7 @@ import { Component, computed, inject, signal, viewChild } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Approvals, approvers } from '../../api/approvals';
 import { Conflict } from '../../api/problem';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { CommandCard } from '../../ui/command-card';

@@ -3,7 +3,7 @@ import { Router, RouterLink } from '@angular/router';
 import { Edit, Operation } from '../../api/change-sets';
 import { Past } from '../../api/past';
 import { Transactions } from '../../api/transactions';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { named } from '../../model/objects';
 import { contains, parsePath } from '../../model/path';
 import { Attempt } from '../../ui/attempt';

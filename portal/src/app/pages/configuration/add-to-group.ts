@@ -2,7 +2,7 @@ import { Component, computed, inject, input, linkedSignal, output } from '@angul
 import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
 import { Problem } from '../../api/problem';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { PickControl } from '../../form/pick-control';
 import { valueAt } from '../../model/fields';
 import { Membership } from '../../model/memberships';

@@ -1,7 +1,7 @@
 import { Component, computed, inject, Injector, input, output, signal, untracked } from '@angular/core';
 import { FormRoot } from '@angular/forms/signals';
 import { Operation } from '../../api/change-sets';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { isMany, jsonOf } from '../../form/draft';
 import { FieldRow } from '../../form/field-row';
 import { isSet } from '../../form/folding';

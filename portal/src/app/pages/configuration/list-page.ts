@@ -5,7 +5,7 @@ import { ActivatedRoute, Router, RouterLink } from '@angular/router';
 import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { writeAccess } from '../../api/rights';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { columns, Columns, possibleColumns } from '../../model/columns';
 import { Field, valueAt } from '../../model/fields';
 import { understand } from '../../model/filter';

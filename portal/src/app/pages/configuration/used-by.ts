@@ -1,6 +1,6 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { Configurations } from '../../api/configurations';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { named } from '../../model/objects';
 import { parsePath, Path } from '../../model/path';
 import { PlaceLink } from '../../ui/place-link';

@@ -4,7 +4,7 @@ import { Router } from '@angular/router';
 import { Configurations, Reference } from '../../api/configurations';
 import { Schemas } from '../../api/schemas';
 import { Target, Targets } from '../../api/targets';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { PickControl } from '../../form/pick-control';
 import { isMany } from '../../form/draft';
 import { inSentence, plural } from '../../model/names';

@@ -8,7 +8,7 @@ import { Schemas } from '../../api/schemas';
 import { Session } from '../../api/session';
 import { Targets } from '../../api/targets';
 import { Transactions } from '../../api/transactions';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { objectOf } from '../../form/draft';
 import { mistakes } from '../../form/mistakes';
 import { NodeDocument } from '../../form/node-document';

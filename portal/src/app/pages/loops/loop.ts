@@ -5,7 +5,7 @@ import { writeAccess } from '../../api/rights';
 import { SYSTEM } from '../../api/targets';
 import { Loop, Telemetry } from '../../api/telemetry';
 import { editsOf } from '../../api/transactions';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { child, formatPath, parsePath } from '../../model/path';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';

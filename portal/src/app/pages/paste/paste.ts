@@ -5,7 +5,7 @@ import { Configurations } from '../../api/configurations';
 import { Schemas } from '../../api/schemas';
 import { Targets } from '../../api/targets';
 import { Transactions } from '../../api/transactions';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { Field, layout, writable } from '../../model/fields';
 import { inSentence, plural } from '../../model/names';
 import { parsePath, schemaPath } from '../../model/path';

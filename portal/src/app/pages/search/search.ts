@@ -2,7 +2,7 @@ import { Component, computed, inject, input, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Search } from '../../api/search';
 import { Transactions } from '../../api/transactions';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { Pages } from '../../frame/pages';
 import { grouped } from '../../model/hits';
 import { Ago } from '../../ui/ago';

@@ -7,7 +7,7 @@ import { Session } from '../../api/session';
 import { SYSTEM, Target, Targets } from '../../api/targets';
 import { Transaction, Transactions } from '../../api/transactions';
 import { INSTANCES, Instance, Workflows } from '../../api/workflows';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { label, plural } from '../../model/names';
 import { nameOf } from '../../model/objects';
 import { Ago } from '../../ui/ago';

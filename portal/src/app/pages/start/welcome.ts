@@ -3,7 +3,7 @@ import { RouterLink } from '@angular/router';
 import { Models } from '../../api/models';
 import { ModelId, Schemas } from '../../api/schemas';
 import { SYSTEM, TARGETS } from '../../api/targets';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { SetupSteps } from '../../guide/setup-steps';
 import { parsePath, schemaPath } from '../../model/path';
 import { ProblemNote } from '../../ui/problem-note';

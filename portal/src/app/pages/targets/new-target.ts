@@ -5,7 +5,7 @@ import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
 import { Models } from '../../api/models';
 import { SYSTEM, TARGET_NAME, Targets } from '../../api/targets';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { formatPath } from '../../model/path';
 import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Attempt } from '../../ui/attempt';

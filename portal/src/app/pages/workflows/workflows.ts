@@ -3,7 +3,7 @@ import { Router, RouterLink } from '@angular/router';
 import { writeAccess } from '../../api/rights';
 import { SYSTEM } from '../../api/targets';
 import { Included, Instance, INSTANCES, WORKFLOWS, Workflows } from '../../api/workflows';
-import { Basket } from '../../basket/basket';
+import { Basket } from '../../api/basket';
 import { label } from '../../model/names';
 import { formatPath } from '../../model/path';
 import { Ago } from '../../ui/ago';

@@ -1,6 +1,6 @@
 import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { Events, isAbout } from '../../api/events';
-import { Cluster, Health, Lifecycle } from '../../api/lifecycle';
+import { Cluster, Health, Lifecycle } from './lifecycle-api';
 import { child, Path } from '../../model/path';
 import { Ago } from '../../ui/ago';
 import { Crumbs } from '../../ui/crumbs';

@@ -1,8 +1,8 @@
 import { computed, inject, Injectable, resource, signal } from '@angular/core';
-import { Change, ChangeSets, Committed, Operation } from '../api/change-sets';
-import { Events } from '../api/events';
-import { Problem } from '../api/problem';
-import { Query } from '../api/http';
+import { Change, ChangeSets, Committed, Operation } from './change-sets';
+import { Events } from './events';
+import { Problem } from './problem';
+import { Query } from './http';
 import { contains, parsePath, Path } from '../model/path';
 
 /**

@@ -1,7 +1,7 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
-import { Http } from './http';
-import { BodyOf, url } from './url';
+import { Http } from '../../api/http';
+import { BodyOf, url } from '../../api/url';
 
 export type Rollout = components['schemas']['Rollout'];
 export type Wave = components['schemas']['RolloutWave'];

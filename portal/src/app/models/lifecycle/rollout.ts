@@ -1,7 +1,7 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { writeAccess } from '../../api/rights';
-import { Rollouts, Wave } from '../../api/rollouts';
+import { Rollouts, Wave } from './rollouts-api';
 import { SYSTEM } from '../../api/targets';
 import { INSTANCES } from '../../api/workflows';
 import { child, Path } from '../../model/path';

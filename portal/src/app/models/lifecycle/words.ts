@@ -1,4 +1,4 @@
-import { Rollout, Standing, Wave } from '../../api/rollouts';
+import { Rollout, Standing, Wave } from './rollouts-api';
 import { Tone } from '../../ui/pill';
 
 interface Word {

@@ -1,4 +1,4 @@
-import { addressPlanOf, cablesOf, DeviceType, materialsOf, racksOf, Site } from '../../model/site';
+import { addressPlanOf, cablesOf, DeviceType, materialsOf, racksOf, Site } from './plans';
 
 type Cell = string | number | undefined;
 

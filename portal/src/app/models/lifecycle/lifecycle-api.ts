@@ -1,6 +1,6 @@
 import { inject, Injectable } from '@angular/core';
-import { child } from '../model/path';
-import { Configurations, ListQuery, Page } from './configurations';
+import { child } from '../../model/path';
+import { Configurations, ListQuery, Page } from '../../api/configurations';
 
 export type Health = 'ready' | 'progressing' | 'unhealthy' | 'drifted' | 'failed' | 'unknown';
 

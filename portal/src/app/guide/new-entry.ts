@@ -4,19 +4,19 @@ import { MAT_DIALOG_DATA, MatDialog, MatDialogRef } from '@angular/material/dial
 import { NavigationStart, Router } from '@angular/router';
 import { filter, firstValueFrom } from 'rxjs';
 import { Problem, Violation } from '../api/problem';
-import { Basket } from '../basket/basket';
-import { GuideForm } from '../guide/guide-form';
+import { Basket } from '../api/basket';
+import { GuideForm } from './guide-form';
 import { layout, putAt, valueAt, writable } from '../model/fields';
 import { entryOf, formatPath, Path } from '../model/path';
 import { keysOf } from '../model/schema';
 import { toText } from '../model/values';
 import { Attempt } from '../ui/attempt';
 import { ProblemNote } from '../ui/problem-note';
-import { objectOf } from './draft';
-import { NodeDocument } from './node-document';
-import { NodeForm } from './node-form';
-import { Source } from './offers';
-import { EntryKeeper, OWN_FIELD_PREFIX } from './surroundings';
+import { objectOf } from '../form/draft';
+import { NodeDocument } from '../form/node-document';
+import { NodeForm } from '../form/node-form';
+import { Source } from '../form/offers';
+import { EntryKeeper, OWN_FIELD_PREFIX } from '../form/surroundings';
 
 interface Wish {
   source: Source;

@@ -4,7 +4,7 @@ import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { child, parsePath, Path } from '../../model/path';
 import { csvOf } from '../../model/sheet';
-import { addressPlanOf, cablesOf, DeviceType, materialsOf, racksOf, Site } from '../../model/site';
+import { addressPlanOf, cablesOf, DeviceType, materialsOf, racksOf, Site } from './plans';
 import { SITE_VIEWS } from '../../model/views';
 import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';

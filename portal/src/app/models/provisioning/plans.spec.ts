@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { addressPlanOf, materialsOf, racksOf, Site } from './site';
+import { addressPlanOf, materialsOf, racksOf, Site } from './plans';
 
 const TYPES = [
   { name: 'big', manufacturer: 'Example', model: 'R2', 'part-number': 'R2-X', height: 2 },

@@ -1,8 +1,8 @@
 import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
-import { Lifecycle } from '../../api/lifecycle';
+import { Lifecycle } from './lifecycle-api';
 import { writeAccess } from '../../api/rights';
-import { Rollouts } from '../../api/rollouts';
+import { Rollouts } from './rollouts-api';
 import { SYSTEM } from '../../api/targets';
 import { INSTANCES } from '../../api/workflows';
 import { Ago } from '../../ui/ago';

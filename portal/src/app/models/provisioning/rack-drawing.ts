@@ -1,6 +1,6 @@
 import { Component, computed, input } from '@angular/core';
 import { child, Path } from '../../model/path';
-import { Rack } from '../../model/site';
+import { Rack } from './plans';
 import { PlaceLink } from '../../ui/place-link';
 
 /** A rack as one stands before it: unit 1 at the bottom, each device as high as its type. */
