@@ -1,6 +1,7 @@
 import { Routes } from '@angular/router';
 import { Frame } from './frame/frame';
 import { mustBeSignedIn } from './frame/must-be-signed-in';
+import { MODELS } from './models/index';
 
 /** Every page is a chunk of its own, loaded when it is opened. See docs/how-to/add-a-page.md. */
 export const routes: Routes = [
@@ -15,10 +16,7 @@ export const routes: Routes = [
       { path: 'new-target', title: 'New target', loadComponent: () => import('./pages/targets/new-target').then(m => m.NewTarget) },
       { path: 'targets/:target', loadComponent: () => import('./pages/configuration/configuration').then(m => m.ConfigurationPage) },
       { path: 'targets/:target/backend', title: 'Backend', loadComponent: () => import('./pages/backend/backend').then(m => m.BackendPage) },
-      { path: 'targets/:target/site/:view', title: 'Site', loadComponent: () => import('./models/provisioning/site').then(m => m.SitePage) },
-      { path: 'targets/:target/versions', title: 'Versions and health', loadComponent: () => import('./models/lifecycle/versions').then(m => m.VersionsPage) },
-      { path: 'targets/:target/rollouts', title: 'Rollouts', loadComponent: () => import('./models/lifecycle/rollouts').then(m => m.RolloutsPage) },
-      { path: 'targets/:target/rollouts/:id', title: 'Rollout', loadComponent: () => import('./models/lifecycle/rollout').then(m => m.RolloutPage) },
+      ...MODELS.flatMap(pages => pages.routes ?? []),
       { path: 'targets/:target/edit', title: 'Edit', loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/new', title: 'New', data: { isNew: true }, loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/guide', title: 'New', loadComponent: () => import('./pages/guide/guide').then(m => m.GuidePage) },

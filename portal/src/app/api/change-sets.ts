@@ -1,16 +1,15 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
+import type { Edit, Operation } from '../model/api-types';
 import { Http } from './http';
 import { url } from './url';
 
-export type Operation = components['schemas']['Operation'];
+export type { Edit, Operation };
 export type ChangeSet = components['schemas']['ChangeSetSummary'];
 /** An operation of a change set, with what stood there when it was added. */
 export type Change = components['schemas']['PlannedChange'];
 export type Review = components['schemas']['Review'];
-/** One difference that the changes make, whatever their number. */
 export type Effect = components['schemas']['ApiEffect'];
-export type Edit = Review['edits'][number];
 export type Committed = components['schemas']['ApiChange'];
 
 /** Drafts on the server: seen by their owner only, until they are committed as one transaction. */

@@ -1,7 +1,7 @@
 import type { components } from '@api';
+import type { Violation } from '../model/api-types';
 
-/** One rule that a change breaks. */
-export type Violation = components['schemas']['ApiViolation'];
+export type { Violation };
 
 /** A place that somebody else has changed meanwhile. */
 export type Conflict = components['schemas']['ChangeSetConflict'];

@@ -3,7 +3,7 @@ import { Http } from './http';
 import { AnswerOf, QueryOf, url } from './url';
 
 type Results = AnswerOf<'/api/v1/search', 'get'>;
-export type Hit = Results['results'][number];
+export type { Hit } from '../model/api-types';
 
 @Injectable({ providedIn: 'root' })
 export class Search {

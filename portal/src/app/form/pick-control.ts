@@ -8,6 +8,7 @@ import { Attempt } from '../ui/attempt';
 import { Icon } from '../ui/icon';
 import { latest } from '../ui/latest';
 import { ProblemNote } from '../ui/problem-note';
+import { ENTRY_DIALOG } from './entry-dialog';
 import { Offer, Offers, Source } from './offers';
 import { EntryKeeper } from './surroundings';
 
@@ -43,6 +44,7 @@ import { EntryKeeper } from './surroundings';
 export class PickControl implements FormValueControl<string> {
   private readonly offers = inject(Offers);
   private readonly injector = inject(Injector);
+  private readonly askForEntry = inject(ENTRY_DIALOG);
   private readonly keeper = inject(EntryKeeper, { optional: true });
   private readonly input = viewChild.required<ElementRef<HTMLInputElement>>('text');
   private readonly trigger = viewChild.required(MatAutocompleteTrigger);
@@ -102,8 +104,7 @@ export class PickControl implements FormValueControl<string> {
     const isKnown = this.shown()?.values.some(({ value }) => value === this.value());
     let made: string | undefined;
     await this.attempt.run(async () => {
-      const { askForEntry } = await import('../guide/new-entry');
-      made = await askForEntry(this.injector, { source, text: isKnown ? '' : this.value(), isGuided: this.isGuided(), keeper: this.keeper });
+      made = await this.askForEntry(this.injector, { source, text: isKnown ? '' : this.value(), isGuided: this.isGuided(), keeper: this.keeper });
     });
     this.focus();
     this.trigger().closePanel();

@@ -9,8 +9,8 @@ import { entryTitle } from '../model/names';
 import { nameOf } from '../model/objects';
 import { entryOf, formatPath, isEntry, Path } from '../model/path';
 import { keysOf, Schema } from '../model/schema';
-import { viewsOf } from '../model/views';
 import { Icon } from '../ui/icon';
+import { MODEL_PAGES, View } from '../ui/model-pages';
 import { pageOf } from '../ui/place-link';
 import { renewal } from '../ui/renewal';
 import { Pages } from './pages';
@@ -35,6 +35,7 @@ export class Menu {
   private readonly schemas = inject(Schemas);
   private readonly configurations = inject(Configurations);
   private readonly pages = inject(Pages);
+  private readonly modelPages = inject(MODEL_PAGES);
 
   protected readonly groups = computed(() =>
     this.pages.groups().map(({ name, pages }) => ({
@@ -86,7 +87,7 @@ export class Menu {
     return this.known().map(({ name, path, lists }) => ({
       name,
       page: pageOf(this.target()!, path),
-      views: viewsOf(this.model.value()!.name, path.length > 0).map(view => ({ name: view.name, link: ['/targets', this.target()!, ...view.route] })),
+      views: this.viewsAt(path).map(view => ({ name: view.name, link: ['/targets', this.target()!, ...view.route] })),
       lists: lists.map(list => ({ ...list, page: pageOf(this.target()!, list.path), count: counts?.get(formatPath(list.path)), isActive: this.isActive(list.path) })),
     }));
   });
@@ -100,6 +101,11 @@ export class Menu {
       ]);
       this.pages.ofTarget.set(pages);
     });
+  }
+
+  private viewsAt(path: Path): View[] {
+    const pages = this.modelPages.find(({ model }) => model === this.model.value()!.name);
+    return (path.length ? pages?.entryViews : pages?.targetViews) ?? [];
   }
 
   private async first(target: string, list: Path, root: Schema, signal: AbortSignal): Promise<Path | undefined> {

@@ -3,7 +3,7 @@ import { toSignal } from '@angular/core/rxjs-interop';
 import { NavigationEnd, Router } from '@angular/router';
 import { filter, map, startWith } from 'rxjs';
 import { parsePath, Path } from '../model/path';
-import { isView } from '../model/views';
+import { MODEL_PAGES } from '../ui/model-pages';
 
 export interface At {
   target: string;
@@ -14,6 +14,7 @@ export interface At {
 @Injectable({ providedIn: 'root' })
 export class Place {
   private readonly router = inject(Router);
+  private readonly views = inject(MODEL_PAGES).flatMap(({ targetViews = [], entryViews = [] }) => [...targetViews, ...entryViews]);
   private readonly url = toSignal(
     this.router.events.pipe(
       filter(event => event instanceof NavigationEnd),
@@ -29,7 +30,10 @@ export class Place {
   readonly isShown = computed(() => this.present() !== null);
 
   /** Whether the page is one of a model's own views, which has its own place in the menu. */
-  readonly isView = computed(() => isView(this.router.parseUrl(this.url()).root.children['primary']?.segments[2]?.path));
+  readonly isView = computed(() => {
+    const start = this.router.parseUrl(this.url()).root.children['primary']?.segments[2]?.path;
+    return this.views.some(({ route }) => route[0] === start);
+  });
 
   constructor() {
     effect(() => sessionStorage.setItem(KEY, this.at()?.target ?? ''));

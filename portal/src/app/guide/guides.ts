@@ -9,11 +9,11 @@ import { Transactions } from '../api/transactions';
 import { Basket } from '../api/basket';
 import { Mistake } from '../form/mistakes';
 import { Field, layout } from '../model/fields';
-import { Answers, entriesOf, Guide, hostOf, leavesOf, Made, operationOf, placeOf, Question } from '../model/guide';
+import { Answers, entriesOf, hostOf, leavesOf, Made, operationOf, placeOf } from '../model/guide';
 import { sameAs } from '../model/mending';
 import { inSentence, label, titleOf } from '../model/names';
 import { contains, descend, entryOf, formatPath, keyBelow, objectAround, parsePath, Path, schemaPath } from '../model/path';
-import { keysOf } from '../model/schema';
+import { Guide, keysOf, Question } from '../model/schema';
 import { inWords } from '../ui/violation-note';
 
 /** A question with what the model says of it. */

@@ -13,18 +13,10 @@ import { toText } from '../model/values';
 import { Attempt } from '../ui/attempt';
 import { ProblemNote } from '../ui/problem-note';
 import { objectOf } from '../form/draft';
+import { Wish } from '../form/entry-dialog';
 import { NodeDocument } from '../form/node-document';
 import { NodeForm } from '../form/node-form';
-import { Source } from '../form/offers';
-import { EntryKeeper, OWN_FIELD_PREFIX } from '../form/surroundings';
-
-interface Wish {
-  source: Source;
-  /** What was typed into the picker. */
-  text: string;
-  isGuided: boolean;
-  keeper: EntryKeeper | null;
-}
+import { OWN_FIELD_PREFIX } from '../form/surroundings';
 
 /** Lets somebody make the entry that a picker lacks. Answers with the value for the picker, or with nothing if they give up. */
 export function askForEntry(injector: Injector, data: Wish): Promise<string | undefined> {

@@ -1,4 +1,4 @@
-import { Edit, Operation } from '../api/change-sets';
+import type { Edit, Operation } from './api-types';
 import { MASK } from './values';
 
 /** Where the server is, as a command line has to say it. */

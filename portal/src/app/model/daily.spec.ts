@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { Field } from './fields';
-import { entriesOf, Guide, hostOf, leavesOf } from './guide';
+import { entriesOf, hostOf, leavesOf } from './guide';
+import { Guide } from './schema';
 import { placesIn, sameAs } from './mending';
 import { formatPath, near, parsePath, sourceList } from './path';
 

@@ -1,29 +1,8 @@
-import type { Operation } from '../api/change-sets';
+import type { Operation } from './api-types';
 import { Field, putAt } from './fields';
 import { contains, formatPath, keyBelow, objectAround, parsePath, Path } from './path';
+import { Guide } from './schema';
 import { fromText } from './values';
-
-/** A field of a guide. `yang/system/1.0.0/trimtab-guides.yang` describes each member. */
-export interface Question {
-  name: string;
-  path?: string;
-  'entry-of'?: string;
-  title?: string;
-  description?: string;
-  section?: string;
-  default?: string;
-  required?: boolean;
-  guided?: boolean;
-  host?: boolean;
-}
-
-/** A short form that makes an entry of a list with all that it needs. */
-export interface Guide {
-  title: string;
-  description?: string;
-  question: Question[];
-  set?: { path: string; value: string }[];
-}
 
 export type Answers = Record<string, string>;
 

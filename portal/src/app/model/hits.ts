@@ -1,4 +1,4 @@
-import { Hit } from '../api/search';
+import type { Hit } from './api-types';
 import { label } from './names';
 import { named, nameOf } from './objects';
 import { parsePath, Path } from './path';

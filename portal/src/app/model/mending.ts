@@ -1,4 +1,4 @@
-import type { Violation } from '../api/problem';
+import type { Violation } from './api-types';
 import { child, Path } from './path';
 
 /** Which places of a configuration a broken rule is about. */

@@ -1,4 +1,4 @@
-import type { Edit } from '../api/change-sets';
+import type { Edit } from './api-types';
 import { linesOf } from './lines';
 import { pluralOf, titleOf } from './names';
 import { Named } from './objects';

@@ -1,5 +1,3 @@
-import type { Guide } from './guide';
-
 /** A condition of the model: what it is called there, else the expression itself. */
 export interface Condition {
   expression: string;
@@ -11,6 +9,28 @@ export interface Condition {
 export type Kind = 'container' | 'list' | 'leaf' | 'leaf-list' | 'choice' | 'anydata';
 
 export type HintIcon = 'place' | 'flow' | 'group' | 'device' | 'card' | 'antenna' | 'application' | 'template' | 'gauge';
+
+/** A field of a guide. `yang/system/1.0.0/trimtab-guides.yang` describes each member. */
+export interface Question {
+  name: string;
+  path?: string;
+  'entry-of'?: string;
+  title?: string;
+  description?: string;
+  section?: string;
+  default?: string;
+  required?: boolean;
+  guided?: boolean;
+  host?: boolean;
+}
+
+/** A short form that makes an entry of a list with all that it needs. */
+export interface Guide {
+  title: string;
+  description?: string;
+  question: Question[];
+  set?: { path: string; value: string }[];
+}
 
 /** How people want to see a node; operators change it below `/system/hints`. */
 export interface Hint {

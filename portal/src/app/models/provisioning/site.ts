@@ -5,7 +5,6 @@ import { Events, isAbout } from '../../api/events';
 import { child, parsePath, Path } from '../../model/path';
 import { csvOf } from '../../model/sheet';
 import { addressPlanOf, cablesOf, DeviceType, materialsOf, racksOf, Site } from './plans';
-import { SITE_VIEWS } from '../../model/views';
 import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
@@ -15,6 +14,7 @@ import { renewal } from '../../ui/renewal';
 import { saveFile } from '../../ui/save-file';
 import { EXPORTS } from './exports';
 import { RackDrawing } from './rack-drawing';
+import { SITE_VIEWS } from './views';
 
 const QUERY = { content: 'config', defaults: true };
 

@@ -24,10 +24,10 @@ import { remarksAbout } from '../../ui/accounting';
 import { RemarksCard } from '../../ui/remarks-card';
 import { TargetSync } from '../../ui/target-sync';
 import { PastNote, viewOfPage } from '../../ui/view';
-import { SliceParts } from '../../models/aether/slice-parts';
 import { BeginCard } from './begin-card';
 import { DialCards } from './dial-cards';
 import { FlowSide } from './flow-side';
+import { ModelCards } from './model-cards';
 import { PartCard } from './part-card';
 import { SubListCard } from './sub-list-card';
 import { UsedBy } from './used-by';
@@ -36,7 +36,7 @@ import { GitNote } from './git-note';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [BeginCard, Crumbs, DialCards, FlowSide, GitNote, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SliceParts, SubListCard, TargetSync, UsedBy],
+  imports: [BeginCard, Crumbs, DialCards, FlowSide, GitNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })
@@ -65,7 +65,6 @@ export class NodePage {
   protected readonly lists = computed(() => this.layout().lists.filter(list => list !== this.sides()?.left && list !== this.sides()?.right));
   protected readonly about = computed(() => brief(this.schema().description ?? this.schema().items?.description));
   protected readonly isEntry = computed(() => isEntry(this.path()));
-  protected readonly isSlice = computed(() => this.isEntry() && this.path().map(step => step.name).join('/') === 'site/slice');
   protected readonly isTarget = computed(() => !this.path().length && !this.view.revision() && this.target() !== SYSTEM);
   private readonly write = writeAccess(this.target, this.path);
   protected readonly mayEdit = computed(() => this.write() !== 'none' && !this.view.revision() && !isState(this.schema()) && this.layout().parts.length > 0);

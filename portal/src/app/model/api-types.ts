@@ -1,0 +1,9 @@
+// What these functions need of the API. The services in api/ import from this folder, so it cannot import from them.
+import type { components, paths } from '@api';
+
+/** One rule that a change breaks. */
+export type Violation = components['schemas']['ApiViolation'];
+/** One difference that the changes make, whatever their number. */
+export type Edit = components['schemas']['Review']['edits'][number];
+export type Operation = components['schemas']['Operation'];
+export type Hit = paths['/api/v1/search']['get']['responses'][200]['content']['application/json']['results'][number];
