@@ -1,8 +1,10 @@
-import { Component, computed, inject, signal, viewChild } from '@angular/core';
+import { Component, computed, effect, inject, linkedSignal, signal, viewChild } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Approvals, approvers } from '../../api/approvals';
-import { Conflict } from '../../api/problem';
+import { Events } from '../../api/events';
+import { Conflict, Problem } from '../../api/problem';
 import { Basket } from '../../api/basket';
+import { findingsOf } from '../../model/objections';
 import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { CommandCard } from '../../ui/command-card';
@@ -13,13 +15,16 @@ import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
+import { renewal } from '../../ui/renewal';
 import { ViolationNote } from '../../ui/violation-note';
 import { ConflictNote } from './conflict-note';
+import { ObjectionNote } from './objection-note';
 
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, Pill, ProblemNote, RouterLink, ViolationNote],
+  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RouterLink, ViolationNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })
@@ -48,11 +53,25 @@ export class ChangesPage {
   });
   protected readonly heading = computed(() => `${this.edits().length} change${this.edits().length === 1 ? '' : 's'}, not committed yet`);
 
-  /** Who has to approve it; empty if nobody has to. */
-  protected readonly approvers = computed(() => approvers(this.shown()?.approvalRules ?? []));
+  protected readonly findings = computed(() => findingsOf(this.shown() ?? { violations: [] }));
+  protected readonly isForBranch = computed(() => this.findings().diversion?.check === 'ownership');
+  /** Who has to approve it; empty if nobody has to, or if it goes to a branch first. */
+  protected readonly approvers = computed(() => (this.isForBranch() ? '' : approvers(this.shown()?.approvalRules ?? [])));
+  protected readonly action = computed(() => (this.isForBranch() ? 'Propose as a branch' : this.approvers() ? 'Request approval' : 'Commit'));
+  /** Which branch these very changes went to, as a sentence. */
+  protected readonly proposed = linkedSignal({ source: this.basket.changes, computation: () => '' });
+  protected readonly checkAgain = renewal(this.review);
 
   constructor() {
     this.review.reload(); // others may have changed the same places since
+    const { failure } = this.attempt;
+    const isDenied = (is: (check: string, detail: string) => boolean) => this.findings().denials.some(({ check, detail }) => is(check, detail));
+    inject(Events).on(({ name }) => name === 'transaction', () => this.findings().denials.length && this.checkAgain());
+    refresh(() => isDenied(check => check === 'lock') && this.review.reload()); // no event tells of a confirmation
+    effect(() => {
+      // A refusal that the review tells too is told there, and goes when its reason does.
+      if (failure() && isDenied((_, detail) => detail === Problem.from(failure()).message)) failure.set(null);
+    });
   }
 
   protected undo(place: { target: string; path: string }): Promise<void> {
@@ -71,8 +90,15 @@ export class ChangesPage {
 
   protected commit(): Promise<void> {
     return this.run(async () => {
-      const { transaction } = await this.basket.commit(this.comment().trim() || this.summary(), this.confirmWithin());
-      await this.router.navigate(transaction ? ['/history', transaction] : ['/']);
+      try {
+        const { transaction } = await this.basket.commit(this.comment().trim() || this.summary(), this.isForBranch() ? undefined : this.confirmWithin());
+        await this.router.navigate(transaction ? ['/history', transaction] : ['/']);
+      } catch (error) {
+        // The server answers with a refusal also when it has pushed the branch.
+        const branch = /; it is (proposed on the branch .*)/.exec(Problem.from(error).message);
+        if (!branch) throw error;
+        this.proposed.set(`This is ${branch[1]}.`);
+      }
     });
   }
 

@@ -14,9 +14,7 @@ import { ProblemNote } from '../../ui/problem-note';
     @if (owned(); as owned) {
       @if (owned.override; as override) {
         <p class="card row">
-          <span class="grow"
-            >Git's authority is overridden until {{ time(override.until) }} by {{ override.by }}: {{ override.reason }}</span
-          >
+          <span class="grow">Git's authority is overridden {{ deadline(override.until) }} by {{ override.by }}: {{ override.reason }}</span>
           @if (session.isAdministrator()) {
             <button type="button" class="button" (click)="end(override.path)">End the override</button>
           }
@@ -83,8 +81,9 @@ export class GitNote {
     loader: ({ params, abortSignal }) => this.git.file(params.target, params.path, abortSignal),
   });
 
-  protected time(text: string): string {
-    return new Date(text).toLocaleString();
+  /** The server writes "never" as a day in the year 9999. */
+  protected deadline(until: string): string {
+    return until.startsWith('9999-') ? 'with no deadline' : `until ${new Date(until).toLocaleString()}`;
   }
 
   protected async begin(hours: string, reason: string): Promise<void> {

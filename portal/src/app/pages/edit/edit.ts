@@ -17,6 +17,7 @@ import { operations } from '../../form/operations';
 import { Unsent } from '../../form/unsent';
 import { Layout, layout, writable } from '../../model/fields';
 import { entryTitle, inSentence, label } from '../../model/names';
+import { findingsOf } from '../../model/objections';
 import { formatPath, isEntry, parsePath, Path, schemaPath } from '../../model/path';
 import { keysOf } from '../../model/schema';
 import { Attempt } from '../../ui/attempt';
@@ -116,7 +117,7 @@ export class EditPage {
   /** Who has come to mend a violation sees it until they change something. */
   private readonly reviewed = computed(() => {
     const isAsItWas = this.field() && this.loaded.hasValue() && !this.loaded.value().document.isChanged();
-    return isAsItWas && this.basket.review.hasValue() ? this.basket.review.value().violations.filter(({ target }) => target === this.target()) : [];
+    return isAsItWas && this.basket.review.hasValue() ? findingsOf(this.basket.review.value()).violations.filter(({ target }) => target === this.target()) : [];
   });
   protected readonly violations = computed(() => (this.toCheck() && this.lastChecked()) || this.reviewed());
 
