@@ -20,7 +20,7 @@ import java.util.function.Function;
 public final class FeatureList {
     private FeatureList() {}
 
-    /** @param access what the adapter of a target may reach */
+    /** Their makers; {@code access} says what the adapter of a target may reach. */
     public static List<Function<Platform, Feature>> of(
             Path data, Path credentials, UnrestoredTargets unrestored, Function<TargetId, Access> access) {
         return List.of(

@@ -26,7 +26,7 @@ public final class AdmissionChain {
     private final Stops stops;
     private volatile List<AdmissionCheck> checks = List.of();
 
-    /** @param records to commit with the change, if there is no objection */
+    /** The objections to a change, and the records to commit with it if there is none. */
     public record Decision(List<RecordChange> records, List<Objection> objections) {}
 
     /** Carries the objection to a command to its caller's thread, which calls {@link #answer}. */

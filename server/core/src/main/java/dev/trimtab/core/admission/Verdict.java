@@ -14,7 +14,7 @@ import java.util.List;
 public sealed interface Verdict {
     Verdict ALLOW = new Allow(List.of());
 
-    /** @param records to commit with the change. If one of them has changed meanwhile, the command is built and checked again. */
+    /** With records to commit with the change. If one of them has changed meanwhile, the command is built and checked again. */
     record Allow(List<RecordChange> records) implements Verdict {}
 
     record Deny(FailureException refusal) implements Verdict {}

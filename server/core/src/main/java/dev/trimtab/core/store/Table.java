@@ -64,7 +64,7 @@ public final class Table<T> {
         }
     }
 
-    /** @param prefix begins the key of each record */
+    /** The prefix begins the key of each record. */
     public Table(RecordStore store, String prefix, Codec<T> codec) {
         this(store, prefix, codec, null);
     }
