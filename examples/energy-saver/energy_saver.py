@@ -24,5 +24,5 @@ while True:
         change.set(cell + "/enable", True).because(f"{coverage} is busy, or its load is not known")
     elif load[coverage] <= QUIET and load[capacity] == 0:
         change.set(cell + "/enable", False).because(f"{capacity} is idle, and {coverage} has room")
-    print(trimtab.propose(change, wait=10), flush=True)
+    print(trimtab.commit(change, wait=10), flush=True)
     time.sleep(interval)

@@ -26,5 +26,5 @@ while True:
     for one in read.value.get("slice", []):
         if down.get(one.get("upf"), 0) >= ROUNDS_DOWN:
             change.set(read.path + entry("slice", "slice-id", one["slice-id"]) + "/upf", standby)
-    print(trimtab.propose(change, wait=10), flush=True)
+    print(trimtab.commit(change, wait=10), flush=True)
     time.sleep(interval)

@@ -12,14 +12,14 @@ position = next(event.position for event in reader.watch() if event.kind == "rea
 read = reader.read("acme", site + entry("device-group", "device-group-id", "trucks") + "/mbr/downlink")
 change = read.change("more").set(read.path, int(read.value) + 1_000_000)
 assert reader.dry_run(change).status is Status.VALID
-first = writer.propose(change)
+first = writer.commit(change)
 assert first.status is Status.COMMITTED, first
 assert writer.wait_until_applied(first.transaction).status is Status.APPLIED
 assert reader.read("acme", read.path).revision == read.revision + 1
 assert reader.read("acme", read.path, read.revision) == read
-assert writer.propose(change).status is Status.CONFLICT
-assert writer.propose(Change("acme")).status is Status.UNCHANGED
-second = writer.propose(Change("acme").set(read.path, read.value), wait=60)
+assert writer.commit(change).status is Status.CONFLICT
+assert writer.commit(Change("acme")).status is Status.UNCHANGED
+second = writer.commit(Change("acme").set(read.path, read.value), wait=60)
 assert second.status is Status.APPLIED, second
 
 missed = (event.data["transaction"] for event in reader.watch(position) if event.kind == "transaction")
@@ -27,7 +27,7 @@ assert list(islice(missed, 2)) == [first.transaction, second.transaction]
 assert reader.dials("acme") == []
 
 with TestCase().assertRaisesRegex(RefusedError, "fast"):
-    writer.propose(Change("acme").set(read.path, "fast"))
+    writer.commit(Change("acme").set(read.path, "fast"))
 with TestCase().assertRaisesRegex(RefusedError, r"a\\]/b"):
     reader.read("acme", entry("site", "site-id", "a]/b"))
 print("all is well")

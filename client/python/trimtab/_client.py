@@ -8,6 +8,7 @@ import os
 import ssl
 import time
 import uuid
+import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -22,6 +23,7 @@ POLL_SECONDS = 0.1
 RECONNECT_SECONDS = 1
 WAIT_SECONDS_MAX = 300
 OUTCOMES = {
+    "approval-required": Status.BLOCKED,
     "conflict": Status.CONFLICT,
     "guard-rail": Status.BLOCKED,
     "proposed": Status.PROPOSED,
@@ -72,11 +74,16 @@ class Trimtab:
         """The dials at and below a path, each with `path`, `value`, `age` in seconds and `status`."""
         return list(self._nodes.send(Request("GET", _url(target) + "/dials", {"path": path}), _json)["dials"])
 
-    def propose(self, change: Change, wait: float = 0) -> Outcome:
+    def commit(self, change: Change, wait: float = 0) -> Outcome:
         """Makes a change. Returns when it is durable or, for up to `wait` seconds, when the backends have answered."""
         seconds = min(math.ceil(wait), WAIT_SECONDS_MAX)
         headers = {"Idempotency-Key": str(uuid.uuid4())} | ({"Prefer": f"wait={seconds}"} if seconds > 0 else {})
         return self._send(change, Request("POST", "/api/v1/transactions", {}, headers, change.body(), 60 + seconds))
+
+    def propose(self, change: Change, wait: float = 0) -> Outcome:
+        """Deprecated: it commits, so it is named `commit`."""
+        warnings.warn("propose() is deprecated; use commit()", DeprecationWarning, stacklevel=2)
+        return self.commit(change, wait)
 
     def dry_run(self, change: Change) -> Outcome:
         """What the model and the guard rails say to a change. Nothing is changed."""
@@ -86,7 +93,8 @@ class Trimtab:
         try:
             return Outcome.of(self._nodes.send(request, _json) if change.operations else {})
         except RefusedError as refusal:
-            status = OUTCOMES.get(refusal.problem.get("type", "").rpartition("/")[2])
+            kind = refusal.problem.get("type", "").rpartition("/")[2]
+            status = Status.BLOCKED if "check" in refusal.problem else OUTCOMES.get(kind)
             if status is None:
                 raise
             return Outcome(status, refusal.problem)

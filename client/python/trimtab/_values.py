@@ -1,4 +1,4 @@
-"""What is read, what is proposed, and what became of it."""
+"""What is read, what is changed, and what became of it."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ class Status(str, Enum):
     CONFLICT = "conflict"
     """The target has changed since it was read. Read again."""
     BLOCKED = "blocked"
-    """A guard rail does not allow it now."""
+    """A guard rail, a pending commit, an approval rule or Git is in the way. The loop can go on."""
     PROPOSED = "proposed"
     """The loop may only propose. The change waits for a reviewer."""
 

@@ -4,7 +4,7 @@ import dev.trimtab.cli.account.AccountsCommand;
 import dev.trimtab.cli.account.LoginCommand;
 import dev.trimtab.cli.account.PasswordCommand;
 import dev.trimtab.cli.account.PolicyCommand;
-import dev.trimtab.cli.approval.ApprovalsCommand;
+import dev.trimtab.cli.request.RequestsCommand;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Failures;
@@ -177,7 +177,8 @@ public final class Main implements Callable<Integer> {
         commands.put("workflows", () -> WorkflowsCommand.of(terminal));
         commands.put("rollout", () -> RolloutCommand.of(terminal));
         commands.put("dials", () -> new DialsCommand(terminal));
-        commands.put("approvals", () -> ApprovalsCommand.of(terminal));
+        commands.put("approvals", () -> RequestsCommand.approvals(terminal));
+        commands.put("requests", () -> RequestsCommand.requests(terminal));
         commands.put("loops", () -> LoopsCommand.of(terminal));
         commands.put("watch", () -> new WatchCommand(terminal));
         commands.put("users", () -> AccountsCommand.users(terminal));

@@ -8,7 +8,7 @@ import java.util.Locale;
  * What became of a change. Everything that a loop meets in its normal course is an outcome; a mistake is a {@link RefusedException}.
  *
  * @param transaction 0 if nothing was committed
- * @param document the server's whole answer, with {@code rule} and {@code reason} of a guard rail, {@code change-set} of a proposal,
+ * @param document the server's whole answer, with {@code rule} and {@code reason} of a guard rail, {@code check} of a lock or of Git, {@code change-set} of a proposal,
  *     and {@code edits} in the {@code targets} of a dry run
  */
 public record Outcome(Status status, long transaction, JsonNode document) {
@@ -27,7 +27,7 @@ public record Outcome(Status status, long transaction, JsonNode document) {
         REFUSED,
         /** The target has changed since it was read. Read again. */
         CONFLICT,
-        /** A guard rail does not allow it now. */
+        /** A guard rail, a pending commit, an approval rule or Git is in the way. The loop can go on. */
         BLOCKED,
         /** The loop may only propose. The change waits for a reviewer. */
         PROPOSED
@@ -58,10 +58,15 @@ public record Outcome(Status status, long transaction, JsonNode document) {
         JsonNode problem = refusal.problem().document();
         Status status = switch (problem.path("type").asText().replaceFirst(".*[/:#]", "")) {
             case "conflict" -> Status.CONFLICT;
-            case "guard-rail" -> Status.BLOCKED;
+            case "guard-rail", "approval-required" -> Status.BLOCKED;
             case "proposed" -> Status.PROPOSED;
             case "refused" -> Status.REFUSED;
-            default -> throw refusal;
+            default -> {
+                if (!problem.has("check")) {
+                    throw refusal;
+                }
+                yield Status.BLOCKED;
+            }
         };
         return new Outcome(status, problem.path("transaction").asLong(), problem);
     }

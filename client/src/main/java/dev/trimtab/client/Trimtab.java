@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a control app needs: read settings and measurements, propose a change, follow what happens. Thread-safe.
+ * What a control app needs: read settings and measurements, commit a change, follow what happens. Thread-safe.
  *
  * <p>A call goes on at another node when one fails, for up to 30 seconds, and a change is made once however often it is sent. After
  * that it throws {@link NoAnswerException}. What the server refuses as a mistake is a {@link RefusedException}.
@@ -84,14 +84,28 @@ public final class Trimtab implements AutoCloseable {
     }
 
     /** Makes a change, and returns when it is durable. */
-    public Outcome propose(Change change) {
+    public Outcome commit(Change change) {
         return send(change, change.request());
     }
 
     /** Makes a change, and returns when the backends have answered or the time is over. */
-    public Outcome propose(Change change, Duration wait) {
+    public Outcome commit(Change change, Duration wait) {
         long seconds = Math.clamp(wait.toSeconds(), 1, WAIT_SECONDS_MAX);
         return send(change, change.request().header("Prefer", "wait=" + seconds).longerBy(wait));
+    }
+
+    /** @deprecated it commits, so it is named {@link #commit(Change)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the client does not depend on Error Prone's annotations
+    public Outcome propose(Change change) {
+        return commit(change);
+    }
+
+    /** @deprecated it commits, so it is named {@link #commit(Change, Duration)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Outcome propose(Change change, Duration wait) {
+        return commit(change, wait);
     }
 
     /** What the model and the guard rails say to a change. Nothing is changed. */

@@ -162,7 +162,7 @@ final class TelemetryBench {
                      "stop": [{"name": "refused", "target": "system", "path": "/system/targets/target[name=t0]/state/sync", "equals": "refused"}]}""");
             Sample times = Load.run(1, ROUND, ROUND, (_, _) -> {
                 backend.clear();
-                Outcome outcome = trimtab.propose(new Change("t0").set("/y[a=0]/b", "at " + System.nanoTime()), ROUND);
+                Outcome outcome = trimtab.commit(new Change("t0").set("/y[a=0]/b", "at " + System.nanoTime()), ROUND);
                 if (outcome.status() != Outcome.Status.APPLIED) {
                     throw new IllegalStateException("the loop's change is " + outcome);
                 }

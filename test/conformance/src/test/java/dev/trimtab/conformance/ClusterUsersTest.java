@@ -48,14 +48,14 @@ class ClusterUsersTest {
             try (var client = new Trimtab(nodes, token, TlsFiles.NONE)) {
                 var comments = new CopyOnWriteArrayList<String>();
                 Thread watcher = watch(client, comments);
-                propose(client, 4, "before");
+                commit(client, 4, "before");
                 awaitCommit(git, "before");
 
                 cluster.process(leader).kill();
                 git.pull();
                 git.push("second", "followed/traffic-class/blue.yaml", "{traffic-class-id: blue, qci: 7}");
                 cluster.awaitLeader(faulty.others(leader));
-                propose(client, 5, "after");
+                commit(client, 5, "after");
                 assertThat(python(nodes, token)).isEqualTo("5");
 
                 await().atMost(SETTLED).until(() -> comments.contains("after") && comments.contains("second"));
@@ -102,8 +102,8 @@ class ClusterUsersTest {
                 }));
     }
 
-    private static void propose(Trimtab client, int qci, String comment) {
-        assertThat(client.propose(new Change("acme").set(QCI, qci).because(comment))
+    private static void commit(Trimtab client, int qci, String comment) {
+        assertThat(client.commit(new Change("acme").set(QCI, qci).because(comment))
                         .transaction())
                 .isPositive();
     }

@@ -69,7 +69,7 @@ public record Balancer(Trimtab trimtab, String target, String site, String slice
                 change.set(path + "/mbr/downlink", group.limit() + step);
             }
         }
-        return trimtab.propose(change, Duration.ofSeconds(10));
+        return trimtab.commit(change, Duration.ofSeconds(10));
     }
 
     private static List<Group> groups(JsonNode site, JsonNode slice) {

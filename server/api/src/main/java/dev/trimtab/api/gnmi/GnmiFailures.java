@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.command.BlockedException;
 import com.google.protobuf.Any;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
@@ -35,12 +36,12 @@ final class GnmiFailures {
 
     /** The answer of Get and Subscribe: a node that the model does not have is not implemented (gNMI 0.10, section 3.3.4). */
     static StatusRuntimeException ofRead(RuntimeException thrown) {
-        return answer(failure(thrown), Code.UNIMPLEMENTED);
+        return answer(thrown, Code.UNIMPLEMENTED);
     }
 
     /** The answer of Set: a node that the model does not have is not found (section 3.4.7). */
     static StatusRuntimeException ofSet(RuntimeException thrown) {
-        return answer(failure(thrown), Code.NOT_FOUND);
+        return answer(thrown, Code.NOT_FOUND);
     }
 
     /** What was thrown, in the words of the domain; what nobody expected is a defect of ours. */
@@ -57,7 +58,8 @@ final class GnmiFailures {
         return String.valueOf(thrown.getMessage());
     }
 
-    private static StatusRuntimeException answer(Failure failure, Code unknownNode) {
+    private static StatusRuntimeException answer(RuntimeException thrown, Code unknownNode) {
+        Failure failure = failure(thrown);
         if (failure instanceof Failure.Internal(String reference, Throwable detail)) {
             log.atError().setCause(detail).addKeyValue("reference", reference).log("a gNMI request met a defect");
         }
@@ -65,6 +67,9 @@ final class GnmiFailures {
                 .setCode(code(failure, unknownNode).getNumber())
                 .setMessage(StatusBounds.text(failure.message()));
         details(failure).forEach(detail -> status.addDetails(Any.pack(detail)));
+        if (thrown instanceof BlockedException blocked) {
+            status.addDetails(Any.pack(info("BLOCKED", Map.of("check", blocked.check().word()))));
+        }
         return StatusProto.toStatusRuntimeException(status.build());
     }
 

@@ -6,7 +6,7 @@ import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
-import dev.trimtab.core.approval.Approvals;
+import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -42,7 +42,7 @@ public final class Platform {
     private final Events events;
     private final PickService picks;
     private final ChangeSets changeSets;
-    private final Approvals approvals;
+    private final ChangeRequests changeRequests;
     private final Workflows workflows;
     private volatile Ownership ownership = Ownership.USERS;
     private volatile UnfinishedWork unfinishedWork = UnfinishedWork.NONE;
@@ -58,7 +58,7 @@ public final class Platform {
         picks = new PickService(base.plugins());
         changeSets = new ChangeSets(store, base.transactions(), reads, base.clock());
         events = new Events(store, history, reads, targets, base.models(), changeSets, base.eventStreamsMax());
-        approvals = new Approvals(new Approvals.Services(
+        changeRequests = new ChangeRequests(new ChangeRequests.Services(
                 store, targets, base.models(), base.authorizer(), base.transactions(), changeSets, base.clock()));
         workflows = new Workflows(
                 new WorkflowServices(
@@ -112,8 +112,8 @@ public final class Platform {
         return changeSets;
     }
 
-    public Approvals approvals() {
-        return approvals;
+    public ChangeRequests changeRequests() {
+        return changeRequests;
     }
 
     public Workflows workflows() {

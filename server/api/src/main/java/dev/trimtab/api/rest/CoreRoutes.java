@@ -31,7 +31,7 @@ import dev.trimtab.api.rest.target.AccountingResource;
 import dev.trimtab.api.rest.target.DriftResource;
 import dev.trimtab.api.rest.target.ImportResource;
 import dev.trimtab.api.rest.target.TargetResource;
-import dev.trimtab.api.rest.transaction.ApprovalResource;
+import dev.trimtab.api.rest.transaction.ChangeRequestResource;
 import dev.trimtab.api.rest.transaction.ChangeSetResource;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.PastResource;
@@ -223,8 +223,9 @@ final class CoreRoutes {
     }
 
     private void changeSets() {
-        var sets = new ChangeSetResource(services.changeSets(), services.approvals(), changes, settings);
-        new ApprovalResource(services.approvals(), services.history(), sets).addTo(routes, session);
+        var sets = new ChangeSetResource(services.changeSets(), services.changeRequests(), changes, settings);
+        new ChangeRequestResource(services.changeRequests(), services.history(), sets, false).addTo(routes, session);
+        new ChangeRequestResource(services.changeRequests(), services.history(), sets, true).addTo(routes, session);
         String one = "/api/v1/change-sets/{id}";
         routes.add("/api/v1/change-sets", Map.of(GET, session.known(sets::list), POST, session.known(sets::create)));
         routes.add(

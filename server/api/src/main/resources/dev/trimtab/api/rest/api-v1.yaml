@@ -25,6 +25,7 @@ tags:
   - {name: rollouts, description: 'New versions of a deployment, wave by wave.'}
   - {name: git, description: 'Configuration as files, repositories, and who owns which value.'}
   - {name: telemetry, description: 'Measurements, metrics, and what monitoring systems ask.'}
+  - {name: change-requests, description: Changes that wait for reviewers.}
   - {name: approvals, description: Changes that need a second person.}
   - {name: loops, description: Programs that change settings inside guard rails.}
   - {name: models, description: The models that the server has loaded.}
@@ -2374,6 +2375,111 @@ paths:
       responses:
         <<: *change
         '201': {$ref: '#/components/responses/Created'}
+  /api/v1/change-requests:
+    get:
+      operationId: listChangeRequests
+      tags: [change-requests]
+      summary: List the change requests that you have made or may read all of
+      responses:
+        <<: *read
+        '200':
+          description: The newest first.
+          content:
+            application/json:
+              schema:
+                title: ChangeRequests
+                type: object
+                required: [changeRequests]
+                properties:
+                  changeRequests: {type: array, items: {$ref: '#/components/schemas/Approval'}}
+    post:
+      operationId: createChangeRequest
+      tags: [change-requests]
+      summary: Ask for the approval of what a change set changes now
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: NewChangeRequest
+              type: object
+              additionalProperties: false
+              required: [changeSet]
+              properties:
+                changeSet: {type: string}
+                comment: {type: string, maxLength: 1000, description: Why; the title when left out.}
+      responses:
+        <<: *read-one
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '201': &one-change-request
+          description: The request, with its difference.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Approval'}}
+  /api/v1/change-requests/{id}:
+    parameters: &change-request
+      - {name: id, in: path, required: true, description: The request., schema: {type: string}}
+    get:
+      operationId: getChangeRequest
+      tags: [change-requests]
+      summary: Read a request with its difference
+      responses:
+        <<: *read-one
+        '200': *one-change-request
+    delete:
+      operationId: withdrawChangeRequest
+      tags: [change-requests]
+      summary: Remove a request that is not committed
+      responses:
+        <<: *read-one
+        '204': {description: It is gone.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/change-requests/{id}/approve:
+    parameters: *change-request
+    post:
+      operationId: approveChangeRequest
+      tags: [change-requests]
+      summary: Approve somebody else's request; a proposal is committed instead
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-change-request
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/change-requests/{id}/reject:
+    parameters: *change-request
+    post:
+      operationId: rejectChangeRequest
+      tags: [change-requests]
+      summary: Reject somebody else's request; a proposal is gone then
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-change-request
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/change-requests/{id}/commit:
+    parameters: *change-request
+    post:
+      operationId: commitChangeRequest
+      tags: [change-requests]
+      summary: Commit your approved request, or a proposal that you review
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      responses:
+        <<: *change
+        '201': {$ref: '#/components/responses/Created'}
   /api/v1/loops:
     get:
       operationId: listLoops
@@ -2846,7 +2952,7 @@ components:
         description: {type: string}
         mode: {type: string, enum: [active, propose, paused]}
         target: {type: array, items: {type: string}}
-        waiting: {type: integer, description: How many proposals wait.}
+        waiting: {type: integer, description: How many proposals wait that you may see.}
         changes: {type: array, description: The newest 20., items: {$ref: '#/components/schemas/Transaction'}}
         proposals: {type: array, description: For its reviewers., items: {$ref: '#/components/schemas/ChangeSet'}}
         holds:
@@ -3397,6 +3503,7 @@ components:
         id: {type: string}
         status: {type: string, enum: [waiting, approved, rejected, outdated, expired, committed], description: It is outdated when its change set was edited or discarded.}
         author: {type: string}
+        committer: {type: string, enum: [author, reviewer], description: "The author after the approval; or, for a loop's proposal, a reviewer in their own name."}
         byPerson: {type: boolean, description: 'False for a service account, a workflow or Git. Then two people have to approve.'}
         comment: {type: string}
         created: {type: string, format: date-time}
@@ -3503,6 +3610,7 @@ components:
         detail: {type: string}
         instance: {type: string}
         conflicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetConflict'}}
+        check: {type: string, description: The check that blocks a change without a mistake.}
     Difference:
       type: object
       required: [target, from, to, edits]

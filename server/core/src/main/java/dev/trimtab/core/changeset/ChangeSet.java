@@ -1,5 +1,7 @@
 package dev.trimtab.core.changeset;
 
+import java.util.HexFormat;
+import java.security.SecureRandom;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -29,6 +31,9 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
     /** How long after its last edit it is kept. */
     public static final Duration LIFETIME = Duration.ofDays(30);
 
+    private static final int ID_BYTES = 6;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     /**
      * One operation of a change set.
      *
@@ -53,6 +58,27 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
         changes = List.copyOf(changes);
     }
 
+    static ChangeSet empty(String title, Instant now) {
+        return new ChangeSet(newId(), title, now, now, 1, List.of());
+    }
+
+    /** An id for a change set or a change request. */
+    public static String newId() {
+        byte[] id = new byte[ID_BYTES];
+        RANDOM.nextBytes(id);
+        return HexFormat.of().formatHex(id);
+    }
+
+    /** As much of a comment as a title can take. */
+    public static String titleOf(String comment) {
+        return comment.substring(0, Math.min(comment.length(), ChangeSets.TITLE_CHARS_MAX));
+    }
+
+    /** What it takes of the store. */
+    public int bytes() {
+        return ChangeSetCodec.encode(this).length;
+    }
+
     public Instant expires() {
         return edited.plus(LIFETIME);
     }
@@ -73,15 +99,16 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                 .toList();
     }
 
-    boolean hasSameChanges(ChangeSet other) {
+    public boolean hasSameChanges(ChangeSet other) {
         return Arrays.equals(
                 ChangeSetCodec.encode(other),
                 ChangeSetCodec.encode(
                         new ChangeSet(other.id, other.title, other.created, other.edited, next, changes)));
     }
 
-    boolean sharesPlaceWith(ChangeSet other) {
-        return !Collections.disjoint(places(), other.places());
+    /** Whether both change one place. With other targets, they are for other people, and neither stands for the other. */
+    public boolean supersedes(ChangeSet other) {
+        return targets().equals(other.targets()) && !Collections.disjoint(places(), other.places());
     }
 
     private Set<Map.Entry<TargetId, Path>> places() {

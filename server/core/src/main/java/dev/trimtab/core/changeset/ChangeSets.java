@@ -56,20 +56,17 @@ public final class ChangeSets {
     public static final int BYTES_TOGETHER_MAX = 4_000_000;
 
     public static final int TITLE_CHARS_MAX = 200;
-    private static final int ID_BYTES = 6;
     /** How often something is done anew because another request was faster. */
-    private static final int ATTEMPTS = 20;
+    static final int ATTEMPTS = 20;
 
-    /** Begins the owner of a loop's proposals. No principal has such a name, so not even the loop can edit them. */
-    private static final String PROPOSALS = "\0loop ";
-
-    private volatile Function<Principal, List<String>> reviewed = _ -> List.of();
     private final Drafts drafts;
     private final TransactionService transactions;
     private final ReadService reads;
     private final Reviews reviews;
     private final InstantSource clock;
-    private final SecureRandom random = new SecureRandom();
+    private final ChangeSetEditor editor;
+    private final ChangeSetCommits commits;
+    private final SubmittedSets submitted;
 
     public ChangeSets(ConfigStore store, TransactionService transactions, ReadService reads, InstantSource clock) {
         this.drafts = new Drafts(store);
@@ -77,6 +74,13 @@ public final class ChangeSets {
         this.reads = reads;
         this.reviews = new Reviews(transactions, reads);
         this.clock = clock;
+        this.editor = new ChangeSetEditor(reviews);
+        this.commits = new ChangeSetCommits(drafts, reviews, transactions);
+        this.submitted = new SubmittedSets(drafts, editor, clock);
+    }
+
+    public SubmittedSets submitted() {
+        return submitted;
     }
 
     /** The oldest first. */
@@ -102,64 +106,8 @@ public final class ChangeSets {
 
     private Optional<Draft> draftIfAny(Principal owner, String id) {
         return drafts.find(owner.subject(), id, clock.instant())
-                .or(() -> reviewed.apply(owner).stream()
-                        .flatMap(loop -> drafts.find(PROPOSALS + loop, id, clock.instant()).stream())
-                        .findFirst())
+.or(() -> submitted.openTo(owner, id))
                 .map(draft -> reviews.seen(owner, draft));
-    }
-
-    /** Says of which loops a principal may see, commit and discard the proposals, as if they were its own change sets. */
-    public void shareProposals(Function<Principal, List<String>> loopsOfReviewer) {
-        reviewed = loopsOfReviewer;
-    }
-
-    /**
-     * Keeps a loop's change for its reviewers. It replaces the loop's earlier proposals for the same leaves; an equal one stays as it is.
-     *
-     * @param operations one for each leaf
-     */
-    public ChangeSet propose(Principal loop, String comment, List<Operation> operations) {
-        String owner = PROPOSALS + loop.subject();
-        Instant now = clock.instant();
-        String title = comment.substring(0, Math.min(comment.length(), TITLE_CHARS_MAX));
-        ChangeSet set = with(loop, new ChangeSet(newId(), title, now, now, 1, List.of()), operations);
-        for (Draft earlier : drafts.of(owner, now)) {
-            if (earlier.set().hasSameChanges(set)) {
-                return earlier.set();
-            }
-            if (earlier.set().sharesPlaceWith(set)) {
-                drafts.remove(earlier);
-            }
-        }
-        if (waiting(loop.subject()) >= SETS_MAX) {
-            throw full(SETS_MAX + " proposals of loop " + loop.subject() + " wait already, and more are not allowed");
-        }
-        checkBounds(owner, set, ChangeSetCodec.encode(set).length);
-        drafts.create(owner, set, now);
-        return set;
-    }
-
-    /** A loop's proposals as a reviewer sees them, the oldest first. The caller knows that it is one. */
-    public List<ChangeSet> proposals(Principal reviewer, String loop) {
-        return drafts.of(PROPOSALS + loop, clock.instant()).stream()
-                .map(draft -> reviews.seen(reviewer, draft).set())
-                .toList();
-    }
-
-    /** How many proposals of a loop wait. */
-    public int waiting(String loop) {
-        return drafts.versions(PROPOSALS + loop, clock.instant()).size();
-    }
-
-    /** Whether a command is the commit of one of a loop's proposals. */
-    public static boolean commitsProposal(Command command, String loop) {
-        return command.records().stream().anyMatch(record -> record.key().startsWith(Drafts.prefix(PROPOSALS + loop)));
-    }
-
-    private String newId() {
-        byte[] id = new byte[ID_BYTES];
-        random.nextBytes(id);
-        return HexFormat.of().formatHex(id);
     }
 
     /**
@@ -173,7 +121,7 @@ public final class ChangeSets {
         if (versions(owner).size() >= SETS_MAX) {
             throw full("you have " + SETS_MAX + " change sets, and more are not allowed; commit or delete one first");
         }
-        var set = new ChangeSet(newId(), title, now, now, 1, List.of());
+        var set = ChangeSet.empty(title, now);
         drafts.create(owner.subject(), set, now);
         return set;
     }
@@ -197,7 +145,7 @@ public final class ChangeSets {
         return draftIfAny(owner, id).orElseThrow(() -> notFound(id));
     }
 
-    private static FailureException notFound(String id) {
+    static FailureException notFound(String id) {
         return new Failure.NotFound("change set " + id + " does not exist").asException();
     }
 
@@ -218,14 +166,14 @@ public final class ChangeSets {
     /** Removes those of a user who is gone, so that the next user with this name does not get them. */
     public void discardAll(String owner) {
         drafts.of(owner, clock.instant()).forEach(drafts::remove);
-        drafts.of(PROPOSALS + owner, clock.instant()).forEach(drafts::remove);
+        submitted.of(owner).forEach(submitted::remove);
     }
 
     private ChangeSet edit(Principal owner, String id, UnaryOperator<ChangeSet> change) {
         for (int i = 0; i < ATTEMPTS; i++) {
             Draft draft = draft(owner, id);
             if (!draft.record().key().startsWith(Drafts.prefix(owner.subject()))) {
-                throw new Failure.FailedPrecondition("change set " + id + " is a loop's proposal; commit or discard it")
+                throw new Failure.FailedPrecondition("change set " + id + " is submitted for review; commit or discard it")
                         .asException();
             }
             ChangeSet next = change.apply(draft.set()).editedAt(clock.instant());
@@ -238,7 +186,7 @@ public final class ChangeSets {
         throw busy();
     }
 
-    private static FailureException busy() {
+    static FailureException busy() {
         return new Failure.Unavailable("the change set", Duration.ofSeconds(1)).asException();
     }
 
@@ -263,56 +211,7 @@ public final class ChangeSets {
      * @throws MistakesException with every operation that is not allowed, or does not fit its model; constraints are not looked at
      */
     public ChangeSet add(Principal owner, String id, List<Operation> operations) {
-        return edit(owner, id, set -> with(owner, set, operations));
-    }
-
-    private ChangeSet with(Principal owner, ChangeSet set, List<Operation> operations) {
-        List<Operation> all = new ArrayList<>(set.operations());
-        all.addAll(operations);
-        Preview preview = reviews.preview(owner, all);
-        failIfRefused(preview, set.changes().size());
-        var edited = new EditedPlaces();
-        set.operations().forEach(edited::add);
-        ChangeSet next = set;
-        for (Operation operation : operations) {
-            next = with(owner, next, operation, preview, edited);
-        }
-        return next;
-    }
-
-    private static void failIfRefused(Preview preview, int before) {
-        List<Mistake> refused = preview.refused().stream()
-                .filter(mistake -> mistake.operation() > before)
-                .map(mistake -> mistake.numbered(operation -> operation - before))
-                .toList();
-        if (!refused.isEmpty()) {
-            throw new MistakesException(refused);
-        }
-    }
-
-    private ChangeSet with(Principal owner, ChangeSet set, Operation operation, Preview preview, EditedPlaces edited) {
-        Placed placed = reviews.place(owner, operation, preview)
-                .orElseThrow(() -> new Failure.FailedPrecondition(operation.path() + " of target " + operation.target()
-                                + " is not there after the other operations")
-                        .asException());
-        Optional<VisibleTarget> present = reviews.present(owner, operation.target());
-        String before = placed.standing(present);
-        ChangeSet rest = edited.isAnyIn(operation.target(), placed.at().path())
-                ? set.without(change -> placed.isAbove(change.operation())
-                        && reviews.place(owner, change.operation(), preview)
-                                .filter(placed::replaces)
-                                .isPresent())
-                : set;
-        edited.add(placed.canonical());
-        boolean removesNothing = operation instanceof Operation.Delete
-                && before == null
-                && rest.changes().stream()
-                        .map(ChangeSet.Change::operation)
-                        .noneMatch(other -> other.target().equals(operation.target())
-                                && Placed.leads(other.path(), placed.at().path()));
-        Path within =
-                placed.within(present, rest.changes().size() < set.changes().size() ? set.changes() : List.of());
-        return removesNothing ? rest : rest.with(placed.canonical(), before, within, placed.secrets(present));
+        return edit(owner, id, set -> editor.with(owner, set, operations));
     }
 
     /** Takes one change out. */
@@ -328,14 +227,7 @@ public final class ChangeSets {
 
     /** Leaves a place of a target, and what is below it, as it is now: what changes it is taken out, or made good. */
     public ChangeSet restore(Principal owner, String id, TargetId target, Path path) {
-        return edit(owner, id, set -> {
-            Path place = reviews.canonical(owner, target, path, reviews.preview(owner, set.operations()));
-            ChangeSet rest = set.without(change -> change.operation().target().equals(target)
-                    && Placed.leads(place, change.operation().path()));
-            return reviews.restoration(owner, target, place, reviews.preview(owner, rest.operations()))
-                    .map(operation -> with(owner, rest, List.of(operation)))
-                    .orElse(rest);
-        });
+        return edit(owner, id, set -> editor.restored(owner, set, target, path));
     }
 
     /** A change set as it is shown: of a secret that was typed in, only that it is there. */
@@ -436,64 +328,6 @@ public final class ChangeSets {
      * @param confirm gives the result, or throws {@code Refused}; if the transaction is undone by then, the change set is there again
      */
     public CommitResult commit(Principal owner, String id, Commit commit, UnaryOperator<CommitResult> confirm) {
-        if (draftIfAny(owner, id).isEmpty()) {
-            return confirm.apply(
-                    transactions.earlier(owner, commit.idempotencyKey()).orElseThrow(() -> notFound(id)));
-        }
-        for (int i = 0; i < ATTEMPTS; i++) {
-            Draft draft = draft(owner, id);
-            Review review = reviews.of(owner, draft);
-            if (draft.set().changes().isEmpty()) {
-                throw new Failure.FailedPrecondition("change set " + id + " has no operations").asException();
-            }
-            if (!commit.force() && !review.conflicts().isEmpty()) {
-                throw new ConflictsException(review.conflicts());
-            }
-            try {
-                CommitResult result = transactions.commit(command(owner, draft, review, commit), commit.abandoned());
-                return confirmed(draft, result, confirm);
-            } catch (MistakesException e) {
-                if (e.mistakes().stream().noneMatch(mistake -> mistake.failure() instanceof Failure.Conflict)) {
-                    throw new MistakesException(Review.numbered(draft.set(), e.mistakes()));
-                }
-            } catch (RecordChangedException _) {
-                throw new Failure.FailedPrecondition(
-                                "change set " + id + " was changed by another request meanwhile; review it again")
-                        .asException();
-            }
-        }
-        throw busy();
-    }
-
-    private CommitResult confirmed(Draft draft, CommitResult result, UnaryOperator<CommitResult> confirm) {
-        try {
-            return confirm.apply(result);
-        } catch (FailureException e) {
-            if (e.failure() instanceof Failure.Refused refused && refused.undoneBy() > 0) {
-                drafts.restore(draft);
-            }
-            throw e;
-        }
-    }
-
-    /** Expects the targets to be as they were reviewed: a conflict may not slip in before the commit. */
-    private static Command command(Principal owner, Draft draft, Review review, Commit commit) {
-        Map<TargetId, Revision> expected = new HashMap<>();
-        if (!commit.force()) {
-            draft.set()
-                    .targets()
-                    .forEach(target -> Optional.ofNullable(
-                                    review.preview().bases().get(target))
-                            .ifPresent(base -> expected.put(target, base.revision())));
-        }
-        return new Command(
-                        owner,
-                        draft.set().operations(),
-                        commit.comment().isEmpty() ? draft.set().title() : commit.comment(),
-                        commit.idempotencyKey(),
-                        expected,
-                        commit.dryRun(),
-                        commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
-                .awaiting(commit.confirmation());
+        return commits.commit(owner, id, () -> draftIfAny(owner, id), commit, confirm);
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.changeset;
 
+import java.net.URLDecoder;
 import com.google.common.base.Suppliers;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
@@ -48,6 +49,15 @@ final class Drafts {
                 .map(record -> draft(owner, record))
                 .sorted((one, other) ->
                         one.set().created().compareTo(other.set().created()))
+                .toList();
+    }
+
+    /** The owners whose names begin like this, and who have any. */
+    List<String> owners(String beginning) {
+        return store.records(KEYS + URLEncoder.encode(beginning, StandardCharsets.UTF_8)).stream()
+                .map(record -> record.key().substring(KEYS.length(), record.key().lastIndexOf('/')))
+                .distinct()
+                .map(owner -> URLDecoder.decode(owner, StandardCharsets.UTF_8))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.http;
 
+import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import io.javalin.config.RoutesConfig;
@@ -20,6 +21,7 @@ public final class Problems {
 
     public static void register(RoutesConfig routes) {
         routes.exception(FailureException.class, (e, ctx) -> write(ctx, of(e.failure(), ctx)));
+        routes.exception(BlockedException.class, (e, ctx) -> write(ctx, of(e.failure(), ctx).with("check", e.check().word())));
         routes.exception(ProblemException.class, (e, ctx) -> write(ctx, e.problem()));
         routes.exception(HttpResponseException.class, (e, ctx) -> {
             e.getDetails().forEach((name, value) -> allow(ctx, name, value));

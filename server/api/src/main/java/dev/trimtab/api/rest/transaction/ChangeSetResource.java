@@ -12,8 +12,8 @@ import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
-import dev.trimtab.core.approval.Approvals;
-import dev.trimtab.core.approval.Referral;
+import dev.trimtab.core.changerequest.ChangeRequests;
+import dev.trimtab.core.changerequest.Referral;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
@@ -35,13 +35,13 @@ import org.jspecify.annotations.Nullable;
 /** Drafts of whoever asks: {@code /api/v1/change-sets}. */
 public final class ChangeSetResource {
     private final ChangeSets sets;
-    private final Approvals approvals;
+    private final ChangeRequests changeRequests;
     private final Changes changes;
     private final RestSettings settings;
 
-    public ChangeSetResource(ChangeSets sets, Approvals approvals, Changes changes, RestSettings settings) {
+    public ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, Changes changes, RestSettings settings) {
         this.sets = sets;
-        this.approvals = approvals;
+        this.changeRequests = changeRequests;
         this.changes = changes;
         this.settings = settings;
     }
@@ -50,7 +50,7 @@ public final class ChangeSetResource {
         Query.of(ctx, Set.of());
         var body = Json.object();
         var all = body.putArray("changeSets");
-        Map<String, String> requests = approvals.ofChangeSets(principal);
+        Map<String, String> requests = changeRequests.ofChangeSets(principal);
         for (ChangeSet set : sets.all(principal)) {
             ObjectNode summary = ChangeSetJson.summary(set);
             all.add(requests.containsKey(set.id()) ? summary.put("approval", requests.get(set.id())) : summary);
@@ -132,7 +132,7 @@ public final class ChangeSetResource {
             changes.addPreviews(principal, review.preview().changes(), false, body);
             Changes.addObjections(objections, body);
             Referral.among(objections)
-                    .ifPresent(needs -> body.set("approvalRules", ApprovalResource.rules(needs.rules())));
+                    .ifPresent(needs -> body.set("approvalRules", ChangeRequestResource.rules(needs.rules())));
         }
         answer(ctx, body);
     }
@@ -159,7 +159,7 @@ public final class ChangeSetResource {
         CommitResult result = explaining(() -> Changes.orRequest(
                 options,
                 () -> sets.commit(principal, id, commit, made -> changes.undoneIfRefused(principal, made, options)),
-                () -> approvals.request(principal, id, commit.comment())));
+                () -> changeRequests.filing().request(principal, id, commit.comment())));
         changes.answerWithTransaction(ctx, principal, result, options);
     }
 

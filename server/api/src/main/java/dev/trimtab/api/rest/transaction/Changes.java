@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.transaction;
 
+import dev.trimtab.core.changerequest.Referral;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.platform.Platform;
@@ -8,7 +9,7 @@ import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.core.approval.Approvals;
+import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -72,18 +73,18 @@ public final class Changes {
                 request.options(),
                 () -> services.transactions()
                         .commit(request.command(), request.options().abandoned()),
-                () -> services.approvals().request(request.command()));
+                () -> services.changeRequests().filing().request(request.command()));
         return undoneIfRefused(request.principal(), result, request.options());
     }
 
     /** Commits. If a second person is missing and the options say so, it asks for one, and the refusal names that request. */
     static CommitResult orRequest(
-            WriteOptions options, Supplier<CommitResult> commit, Supplier<Approvals.View> request) {
+            WriteOptions options, Supplier<CommitResult> commit, Supplier<ChangeRequests.View> request) {
         try {
             return commit.get();
         } catch (FailureException e) {
             if (options.requestsApproval() && e.failure() instanceof Failure.ApprovalRequired) {
-                throw Approvals.waiting(request.get().request()).asException();
+                throw Referral.waiting(request.get().request()).asException();
             }
             throw e;
         }
@@ -139,7 +140,7 @@ public final class Changes {
         CommitResult result = orRequest(
                 options,
                 () -> services.transactions().rollBack(request, options.confirmation(), options.abandoned()),
-                () -> services.approvals().request(services.transactions().undoing(request)));
+                () -> services.changeRequests().filing().request(services.transactions().undoing(request)));
         return undoneIfRefused(principal, result, options);
     }
 

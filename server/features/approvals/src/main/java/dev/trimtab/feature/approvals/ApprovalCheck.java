@@ -4,9 +4,9 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.approval.Approvals;
-import dev.trimtab.core.approval.Difference;
-import dev.trimtab.core.approval.Referral;
+import dev.trimtab.core.changerequest.ChangeRequests;
+import dev.trimtab.core.changerequest.Difference;
+import dev.trimtab.core.changerequest.Referral;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.TargetChange;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Finds the rules that a change falls under, and has it approved. */
-record ApprovalCheck(SystemSection<List<ApprovalRule>> section, Authorizer authorizer, Approvals approvals)
+record ApprovalCheck(SystemSection<List<ApprovalRule>> section, Authorizer authorizer, ChangeRequests changeRequests)
         implements AdmissionCheck {
     @Override
     public Check place() {
@@ -46,8 +46,7 @@ record ApprovalCheck(SystemSection<List<ApprovalRule>> section, Authorizer autho
         }
         return needed.isEmpty()
                 ? Verdict.ALLOW
-                : approvals.admit(
-                        write, new Referral(approvals, difference.sorted(write), needed, List.copyOf(concerned)));
+                : changeRequests.filing().admit(write, difference.sorted(write), needed, List.copyOf(concerned));
     }
 
     private static boolean isNear(Set<TargetId> named, List<ApprovalRule> rules) {

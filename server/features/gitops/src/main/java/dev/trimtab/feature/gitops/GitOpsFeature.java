@@ -44,7 +44,7 @@ public final class GitOpsFeature implements Feature {
                 platform.store(),
                 platform.targets(),
                 platform.transactions(),
-                platform.approvals(),
+                platform.changeRequests(),
                 platform.past(),
                 new Authorities(
                         platform.targets(), platform.models(), new Overrides(platform.store(), platform.clock())),

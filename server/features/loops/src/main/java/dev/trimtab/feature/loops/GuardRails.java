@@ -1,5 +1,7 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.core.changeset.SubmittedSets;
+import dev.trimtab.core.changerequest.Filing;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.admission.Verdict;
@@ -44,36 +46,19 @@ final class GuardRails implements AdmissionCheck {
     private final SystemSection<SortedMap<String, Loop>> section;
     private final MarkStore marks;
     private final Targets targets;
-    private final ChangeSets changeSets;
+    private final Filing filing;
     private final Refusals refusals;
-
-    /** Diverts the change of a loop that only proposes to its reviewers. */
-    private record ToReviewers(ChangeSets changeSets, Loop loop, List<LeafChange> changes) implements Diversion {
-        @Override
-        public String describe() {
-            return "loop " + loop.name() + " only proposes, so the change waits for a reviewer";
-        }
-
-        @Override
-        public FailureException carryOut(Command command) {
-            ChangeSet set = changeSets.propose(
-                    command.principal(),
-                    command.comment(),
-                    changes.stream().map(LeafChange::operation).toList());
-            return new Failure.Proposed(loop.name(), set.id()).asException();
-        }
-    }
 
     GuardRails(
             SystemSection<SortedMap<String, Loop>> section,
             MarkStore marks,
             Targets targets,
-            ChangeSets changeSets,
+            Filing filing,
             Refusals refusals) {
         this.section = section;
         this.marks = marks;
         this.targets = targets;
-        this.changeSets = changeSets;
+        this.filing = filing;
         this.refusals = refusals;
     }
 
@@ -146,7 +131,7 @@ final class GuardRails implements AdmissionCheck {
                 .filter(path ->
                         loop.rules().stream().anyMatch(rule -> rule.leaves().overlaps(path)))
                 .collect(Collectors.toSet());
-        if (places.isEmpty() || loop.hold().isZero() || ChangeSets.commitsProposal(write.command(), loop.name())) {
+        if (places.isEmpty() || loop.hold().isZero() || SubmittedSets.isCommittedBy(write.command(), loop.name())) {
             return Optional.empty();
         }
         Marks holds = marks.holds(loop, part.tree().target());
@@ -168,7 +153,7 @@ final class GuardRails implements AdmissionCheck {
             check(loop, target, changes, write).ifPresent(records::add);
         });
         return loop.mode() == Loop.Mode.PROPOSE
-                ? new Verdict.Divert(new ToReviewers(changeSets, loop, all))
+                ? filing.refer(write, all.stream().map(LeafChange::operation).toList())
                 : new Verdict.Allow(records);
     }
 

@@ -27,19 +27,19 @@ record LoopResource(Loops loops, History history, TransactionJson json) {
         Query.of(ctx, Set.of());
         ObjectNode body = Json.object();
         ArrayNode list = body.putArray("loops");
-        loops.all(principal).forEach(loop -> list.add(summary(loop)));
+        loops.all(principal).forEach(loop -> list.add(summary(principal, loop)));
         SessionResource.answer(ctx, body);
     }
 
-    private ObjectNode summary(Loop loop) {
+    private ObjectNode summary(Principal principal, Loop loop) {
         ObjectNode summary = loop.configuration().deepCopy();
-        return summary.put("waiting", loops.waiting(loop));
+        return summary.put("waiting", loops.waiting(principal, loop));
     }
 
     void get(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         Loop loop = loops.require(principal, ctx.pathParam("name"));
-        ObjectNode body = summary(loop);
+        ObjectNode body = summary(principal, loop);
         ArrayNode holds = body.putArray("holds");
         loops.holds(principal, loop)
                 .forEach(hold -> holds.addObject()

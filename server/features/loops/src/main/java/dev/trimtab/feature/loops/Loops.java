@@ -1,5 +1,7 @@
 package dev.trimtab.feature.loops;
 
+import java.util.Optional;
+import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -36,6 +38,7 @@ public final class Loops {
     private final Targets targets;
     private final Authorizer authorizer;
     private final ChangeSets changeSets;
+    private final ChangeRequests requests;
     private final InstantSource clock;
     private final Refusals refusals;
 
@@ -43,24 +46,22 @@ public final class Loops {
     public record Hold(TargetId target, Path path, String by, Instant until) {}
 
     public Loops(
-            RecordStore store, Targets targets, Authorizer authorizer, ChangeSets changeSets, InstantSource clock) {
+            RecordStore store, Targets targets, Authorizer authorizer, ChangeSets changeSets, ChangeRequests requests, InstantSource clock) {
         this.section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "loops", Loop::parseAll);
         this.store = store;
         this.marks = new MarkStore(store);
         this.targets = targets;
         this.authorizer = authorizer;
         this.changeSets = changeSets;
+this.requests = requests;
         this.clock = clock;
         this.refusals = new Refusals(clock);
     }
 
     /** Puts the guard rails in force, and lets reviewers at the proposals. Called once, before any request. */
     List<AdmissionCheck> guard() {
-        changeSets.shareProposals(principal -> all().stream()
-                .filter(loop -> loop.isReviewedBy(principal))
-                .map(Loop::name)
-                .toList());
-        return List.of(new LoopSettings(section), new GuardRails(section, marks, targets, changeSets, refusals));
+        requests.provide(author -> Optional.ofNullable(section.in(targets).get(author)).map(loop -> loop::isReviewedBy));
+        return List.of(new LoopSettings(section), new GuardRails(section, marks, targets, requests.filing(), refusals));
     }
 
     /** Removes what is kept of loops that are gone. */
@@ -146,11 +147,16 @@ public final class Loops {
 
     /** What waits for {@code principal} to review it. */
     public List<ChangeSet> proposals(Principal principal, Loop loop) {
-        return loop.isReviewedBy(principal) ? changeSets.proposals(principal, loop.name()) : List.of();
+        return requests.submittedBy(loop.name(), principal).stream().filter(ChangeRequests.View::mayDecide).flatMap(view -> changeSets.find(principal, view.request().id()).stream()).toList();
+    }
+
+    /** How many proposals wait that {@code principal} may see. */
+    public int waiting(Principal principal, Loop loop) {
+        return requests.submittedBy(loop.name(), principal).size();
     }
 
     /** How many proposals wait. */
     public int waiting(Loop loop) {
-        return changeSets.waiting(loop.name());
+        return changeSets.submitted().of(loop.name()).size();
     }
 }

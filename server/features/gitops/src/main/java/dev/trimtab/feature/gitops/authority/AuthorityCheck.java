@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.core.command.BlockedException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Guesses;
@@ -71,8 +72,7 @@ public final class AuthorityCheck implements AdmissionCheck {
             } catch (FailureException e) {
                 outcome = "it could not be proposed: " + e.failure().message();
             }
-            return new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places)
-                    .asException();
+            return new BlockedException(Check.OWNERSHIP, new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places));
         }
     }
 
@@ -139,11 +139,10 @@ public final class AuthorityCheck implements AdmissionCheck {
                 first.target(),
                 Layout.file(write.model(first.target()).orElseThrow().root(), first.path()));
         boolean proposes = Objects.requireNonNull(repository.follow()).proposes();
-        return new Verdict.Deny(new Failure.FailedPrecondition(
+        return new Verdict.Deny(new BlockedException(Check.OWNERSHIP, new Failure.FailedPrecondition(
                         what + ": change " + file + " on the branch " + repository.branch() + " of " + repository.url()
                                 + (proposes ? ", or send the part that Git owns by itself to have it proposed" : ""),
-                        locked)
-                .asException());
+                        locked)));
     }
 
     @Override

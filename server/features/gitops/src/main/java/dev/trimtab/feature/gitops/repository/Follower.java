@@ -21,7 +21,7 @@ final class Follower {
     private final RepositorySettings repository;
     private final Remote remote;
     private final Writer writer;
-    private final ChangeRequests requests;
+    private final OpenRequests requests;
     private final List<String> signingKeys;
     private LeftOut leftOut = new LeftOut();
     private List<FileException.Fault> faults = List.of();
@@ -29,7 +29,7 @@ final class Follower {
     /** Whether the configuration may differ from files that have not changed. */
     private boolean comparesAll = true;
 
-    Follower(Services services, RepositorySettings repository, Remote remote, Writer writer, ChangeRequests requests) {
+    Follower(Services services, RepositorySettings repository, Remote remote, Writer writer, OpenRequests requests) {
         this.services = services;
         this.repository = repository;
         this.remote = remote;

@@ -56,7 +56,7 @@ final class Latcher {
     private final RepositorySettings repository;
     private final Remote remote;
     private final Observer observer;
-    private final ChangeRequests requests;
+    private final OpenRequests requests;
     private Map<String, Leaf> leaves = new LinkedHashMap<>();
     private String problem = "";
 
@@ -104,7 +104,7 @@ final class Latcher {
         }
     }
 
-    Latcher(Services services, RepositorySettings repository, Remote remote, ChangeRequests requests) {
+    Latcher(Services services, RepositorySettings repository, Remote remote, OpenRequests requests) {
         this.services = services;
         this.requests = requests;
         this.repository = repository;

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.core.approval.ApprovalRequest;
+import dev.trimtab.core.changerequest.ChangeRequest;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -131,7 +131,7 @@ final class LeftOut {
     }
 
     /** Whether a request is still of use. Behind a lock nobody can tell. */
-    boolean needs(ApprovalRequest request) {
+    boolean needs(ChangeRequest request) {
         return reasons.values().stream().anyMatch(one -> one.request().equals(request.id()))
                 || request.targets().stream().anyMatch(target -> has(new TargetId(target), Cause.LOCK));
     }

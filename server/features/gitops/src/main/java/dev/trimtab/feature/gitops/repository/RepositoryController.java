@@ -60,7 +60,7 @@ public final class RepositoryController implements Controller {
     private final Writer writer;
     private final Follower follower;
     private final Latcher latcher;
-    private final ChangeRequests requests;
+    private final OpenRequests requests;
     private final ChangeBranches branches;
     private final UnreadTargets unread;
     private final Map<TargetId, ModelId> models = new HashMap<>();
@@ -91,7 +91,7 @@ public final class RepositoryController implements Controller {
                 repository.pushCredentials(),
                 services.clones().resolve(repository.name() + ".git"));
         writer = new Writer(services, repository);
-        requests = new ChangeRequests(services, repository);
+        requests = new OpenRequests(services, repository);
         follower = new Follower(services, repository, remote, writer, requests);
         latcher = new Latcher(services, repository, remote, requests);
         branches = new ChangeBranches(services, repository, remote);
@@ -101,7 +101,7 @@ public final class RepositoryController implements Controller {
 
     /** Forgets the positions and the requests for approval of repositories that are gone. */
     public static void forgetAllBut(Services services, Set<String> names) {
-        ChangeRequests.endOrphans(services);
+        OpenRequests.endOrphans(services);
         RecordStore store = services.store();
         store.records(Position.PREFIX).stream()
                 .filter(record -> !names.contains(record.key().substring(Position.PREFIX.length())))

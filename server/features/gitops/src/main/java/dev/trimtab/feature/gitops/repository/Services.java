@@ -2,7 +2,7 @@ package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
-import dev.trimtab.core.approval.Approvals;
+import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.store.ConfigStore;
@@ -29,7 +29,7 @@ public record Services(
         ConfigStore store,
         Targets targets,
         TransactionService transactions,
-        Approvals approvals,
+        ChangeRequests changeRequests,
         PastService past,
         Authorities authorities,
         SealingKeys keys,

@@ -1,5 +1,9 @@
-package dev.trimtab.core.approval;
+package dev.trimtab.core.changerequest;
 
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.core.changeset.SubmittedSets.Submitted;
+import dev.trimtab.core.changeset.ChangeSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,16 +17,16 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody's request to have one difference approved. Its members are stored as JSON under these names.
+ * A difference that waits for reviewers. Its members are stored as JSON under these names.
  *
  * @param isByPerson false for a service account, a workflow or Git. It is not known who is behind those, so two people have to approve.
  * @param digest of the {@link Difference}; never shown
  * @param hasGuesses whether the author cannot read all that it writes
- * @param needs the rules that it falls under, each with its approver groups
+ * @param needs the rules that it falls under, each with its approver groups; none if {@linkplain #reviewerCommits a reviewer commits it}
  * @param draft null if the author sends the change again by itself
  * @param committed when the change was made; null before that
  */
-public record ApprovalRequest(
+public record ChangeRequest(
         String id,
         String author,
         boolean isByPerson,
@@ -42,7 +46,7 @@ public record ApprovalRequest(
         WAITING,
         APPROVED,
         REJECTED,
-        /** Its change set was edited or discarded. */
+        /** Its change set was edited or discarded, or its author has no reviewers any more. */
         OUTDATED,
         EXPIRED,
         COMMITTED;
@@ -59,7 +63,7 @@ public record ApprovalRequest(
     /**
      * The change set that makes the difference.
      *
-     * @param version of its record at the time of the request; 0 for a loop's proposal, which nobody can edit
+     * @param version of its record at the time of the request; 0 for a submitted one, which nobody can edit
      * @param isTemporary whether it was made only for the request
      */
     public record Draft(String id, long version, boolean isTemporary) {}
@@ -71,8 +75,25 @@ public record ApprovalRequest(
      */
     public record Decision(String by, boolean approves, Instant time, String comment, Set<String> groups) {}
 
+    /** A submitted change set is a request by itself, with the same id. */
+    static ChangeRequest of(Submitted submitted) {
+        ChangeSet set = submitted.set();
+        return new ChangeRequest(set.id(), submitted.author(), false, set.title(), set.created(), "", false,
+                set.targets().stream().map(TargetId::value).toList(), Collections.emptySortedMap(),
+                new Draft(set.id(), 0, false), List.of(), null);
+    }
+
+    /** Whether one of its author's reviewers commits it in their own name. Otherwise its author does, once it is approved. */
+    public boolean reviewerCommits() {
+        return needs.isEmpty();
+    }
+
+    boolean madeBy(Principal principal) {
+        return principal.subject().equals(author);
+    }
+
     public Instant expires() {
-        return created.plus(LIFETIME);
+        return created.plus(reviewerCommits() ? ChangeSet.LIFETIME : LIFETIME);
     }
 
     /** The rules for which no member of their groups has approved. */
@@ -99,19 +120,19 @@ public record ApprovalRequest(
     }
 
     /** A person's decision replaces their earlier one. */
-    ApprovalRequest with(Decision decision) {
+    ChangeRequest with(Decision decision) {
         List<Decision> all = new ArrayList<>(decisions);
         all.removeIf(earlier -> earlier.by().equals(decision.by()));
         all.add(decision);
         return with(all, committed);
     }
 
-    ApprovalRequest committedAt(Instant time) {
+    ChangeRequest committedAt(Instant time) {
         return with(decisions, time);
     }
 
-    private ApprovalRequest with(List<Decision> all, @Nullable Instant time) {
-        return new ApprovalRequest(
+    private ChangeRequest with(List<Decision> all, @Nullable Instant time) {
+        return new ChangeRequest(
                 id, author, isByPerson, comment, created, digest, hasGuesses, targets, needs, draft, all, time);
     }
 }

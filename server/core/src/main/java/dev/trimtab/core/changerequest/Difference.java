@@ -1,4 +1,4 @@
-package dev.trimtab.core.approval;
+package dev.trimtab.core.changerequest;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;

@@ -1,5 +1,7 @@
-package dev.trimtab.cli.approval;
+package dev.trimtab.cli.request;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
@@ -22,15 +24,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands for one request. */
-final class ApprovalActions {
-    private ApprovalActions() {}
+final class RequestActions {
+    private RequestActions() {}
 
     abstract static class OfOne implements Callable<Integer> {
         @Mixin
         private final ServerOptions server;
 
-        @Parameters(index = "0", paramLabel = "REQUEST", description = "its id; 'approvals' lists them")
+        @Parameters(index = "0", paramLabel = "REQUEST", description = "its id, as the list shows it")
         private String id = "";
+
+        @Spec
+        private CommandSpec spec = CommandSpec.create();
 
         OfOne(Terminal terminal) {
             server = new ServerOptions(terminal);
@@ -41,7 +46,7 @@ final class ApprovalActions {
         @Override
         public Integer call() throws IOException {
             try (ApiClient api = server.connect()) {
-                return run(api, "/api/v1/approvals/" + ApiRequest.encode(id));
+                return run(api, ((RequestsCommand) spec.parent().userObject()).url() + "/" + ApiRequest.encode(id));
             }
         }
     }
@@ -76,10 +81,12 @@ final class ApprovalActions {
                             + Plain.of(request.path("comment")))
                     .strip());
             for (JsonNode rule : request.path("rules")) {
-                lines.add("needs     " + ApprovalsCommand.joined(rule.path("groups"), " or ") + " (rule "
+                lines.add("needs     " + RequestsCommand.joined(rule.path("groups"), " or ") + " (rule "
                         + Plain.of(rule.path("name")) + ")");
             }
-            if (!request.path("byPerson").asBoolean()) {
+            if (request.path("committer").asText().equals("reviewer")) {
+                lines.add("needs     a reviewer, who commits it");
+            } else if (!request.path("byPerson").asBoolean()) {
                 lines.add("needs     two people, since a program has made it");
             }
             for (JsonNode one : request.path("decisions")) {
@@ -136,7 +143,7 @@ final class ApprovalActions {
         }
     }
 
-    @Command(name = "commit", description = "Makes your change, once it is approved.")
+    @Command(name = "commit", description = "Makes your change once it is approved, or a proposal that you review.")
     static final class Commit extends OfOne {
         @Mixin
         private final ChangeOptions options = new ChangeOptions();

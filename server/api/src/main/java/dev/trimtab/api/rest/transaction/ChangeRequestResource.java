@@ -11,9 +11,9 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.core.approval.ApprovalRequest;
-import dev.trimtab.core.approval.Approvals;
-import dev.trimtab.core.approval.Approvals.View;
+import dev.trimtab.core.changerequest.ChangeRequest;
+import dev.trimtab.core.changerequest.ChangeRequests;
+import dev.trimtab.core.changerequest.ChangeRequests.View;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.HistoryFilter;
@@ -29,25 +29,44 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Requests for a second person's approval: {@code /api/v1/approvals}. The rules are configuration of the target {@code system}. */
-public record ApprovalResource(Approvals approvals, History history, ChangeSetResource sets) {
+/**
+ * Changes that wait for reviewers: {@code /api/v1/change-requests}.
+ *
+ * @param isApprovals whether this is {@code /api/v1/approvals}, which has only those that their authors commit
+ */
+public record ChangeRequestResource(ChangeRequests requests, History history, ChangeSetResource sets, boolean isApprovals) {
 
     public void addTo(ResourceRoutes routes, SessionResource session) {
-        String one = "/api/v1/approvals/{id}";
-        routes.add(
-                "/api/v1/approvals", Map.of(GET, session.known(this::list), POST, session.administers(this::request)));
+        String one = url() + "/{id}";
+        routes.add(url(), Map.of(GET, session.known(this::list), POST, session.administers(this::request)));
         routes.add(one, Map.of(GET, session.known(this::get), DELETE, session.administers(this::withdraw)));
         routes.post(one + "/commit", session.known(this::commit));
         routes.post(one + "/approve", session.administers((ctx, principal) -> decide(ctx, principal, true)));
         routes.post(one + "/reject", session.administers((ctx, principal) -> decide(ctx, principal, false)));
     }
 
+    private String url() {
+        return isApprovals ? "/api/v1/approvals" : "/api/v1/change-requests";
+    }
+
+    private boolean has(View view) {
+        return !isApprovals || !view.request().reviewerCommits();
+    }
+
+    private View named(Context ctx, Principal principal) {
+        View view = requests.require(principal, ctx.pathParam("id"));
+        if (!has(view)) {
+            throw ChangeRequests.notFound(view.request().id());
+        }
+        return view;
+    }
+
     private void list(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         ObjectNode body = Json.object();
-        body.putArray("approvals")
-                .addAll(approvals.all(principal).stream()
-                        .map(ApprovalResource::summary)
+        body.putArray(isApprovals ? "approvals" : "changeRequests")
+                .addAll(requests.all(principal).stream()
+                        .filter(this::has).map(ChangeRequestResource::summary)
                         .toList());
         SessionResource.answer(ctx, body);
     }
@@ -59,27 +78,30 @@ public record ApprovalResource(Approvals approvals, History history, ChangeSetRe
             throw Json.malformed("'changeSet' is missing: the change set that is to be approved");
         }
         View view = ChangeSetResource.explaining(
-                () -> approvals.request(principal, changeSet, body.getOrDefault("comment", "")));
-        ctx.status(201).header("Location", "/api/v1/approvals/" + view.request().id());
+                () -> requests.filing().request(principal, changeSet, body.getOrDefault("comment", "")));
+        ctx.status(201).header("Location", url() + "/" + view.request().id());
         answer(ctx, principal, view);
     }
 
     private void get(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        answer(ctx, principal, approvals.require(principal, ctx.pathParam("id")));
+        answer(ctx, principal, named(ctx, principal));
     }
 
     private void withdraw(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        approvals.withdraw(principal, ctx.pathParam("id"));
+        requests.withdraw(principal, named(ctx, principal).request().id());
         ctx.status(204);
     }
 
     private void commit(Context ctx, Principal principal) {
-        ApprovalRequest request =
-                approvals.require(principal, ctx.pathParam("id")).request();
-        ApprovalRequest.Draft draft = request.draft();
-        if (draft == null || !request.author().equals(principal.subject())) {
+        View view = named(ctx, principal);
+        ChangeRequest request = view.request();
+        ChangeRequest.Draft draft = request.draft();
+        if (request.reviewerCommits() && !view.mayDecide()) {
+            throw new Failure.FailedPrecondition("a reviewer of " + request.author() + " commits request " + request.id()).asException();
+        }
+        if (draft == null || !(request.reviewerCommits() || request.author().equals(principal.subject()))) {
             throw new Failure.FailedPrecondition(
                             request.author() + " commits request " + request.id() + " once it is approved")
                     .asException();
@@ -89,7 +111,7 @@ public record ApprovalResource(Approvals approvals, History history, ChangeSetRe
 
     private void decide(Context ctx, Principal principal, boolean approves) {
         String comment = texts(ctx, List.of("comment")).getOrDefault("comment", "");
-        answer(ctx, principal, approvals.decide(principal, ctx.pathParam("id"), approves, comment));
+        answer(ctx, principal, requests.decide(principal, named(ctx, principal).request().id(), approves, comment));
     }
 
     private static Map<String, String> texts(Context ctx, List<String> names) {
@@ -108,9 +130,9 @@ public record ApprovalResource(Approvals approvals, History history, ChangeSetRe
 
     private void answer(Context ctx, Principal principal, View view) {
         ObjectNode body = summary(view);
-        Changes.addEffects(approvals.effects(principal, view), body);
+        Changes.addEffects(requests.effects(principal, view), body);
         ArrayNode changes = body.putArray("changes");
-        new TreeMap<>(approvals.changes(principal, view))
+        new TreeMap<>(requests.changes(principal, view))
                 .forEach((target, change) ->
                         TransactionJson.change(change, changes.addObject().put("target", target.value())));
         transaction(principal, view.request()).ifPresent(index -> body.put("transaction", index));
@@ -118,7 +140,7 @@ public record ApprovalResource(Approvals approvals, History history, ChangeSetRe
     }
 
     /** A request is marked in its transaction, which has no number then. It has the transaction's time. */
-    private Optional<Long> transaction(Principal principal, ApprovalRequest request) {
+    private Optional<Long> transaction(Principal principal, ChangeRequest request) {
         Instant time = request.committed();
         if (time == null) {
             return Optional.empty();
@@ -130,12 +152,13 @@ public record ApprovalResource(Approvals approvals, History history, ChangeSetRe
     }
 
     private static ObjectNode summary(View view) {
-        ApprovalRequest request = view.request();
+        ChangeRequest request = view.request();
         ObjectNode json = Json.object()
                 .put("id", request.id())
                 .put("status", view.status().word())
                 .put("author", request.author())
-                .put("byPerson", request.isByPerson())
+                .put("committer", request.reviewerCommits() ? "reviewer" : "author")
+.put("byPerson", request.isByPerson())
                 .put("comment", request.comment())
                 .put("created", request.created().toString())
                 .put("expires", request.expires().toString())

@@ -1,4 +1,4 @@
-package dev.trimtab.cli.approval;
+package dev.trimtab.cli.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -22,12 +22,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code approvals}, and what is done with one. */
-@Command(
-        name = "approvals",
-        description = "Lists changes that need a second person; approves, rejects and commits them.",
-        footer = {"", "To ask for an approval, give --request-approval to the command that makes the change."})
-public final class ApprovalsCommand implements Callable<Integer> {
+/** {@code requests} and {@code approvals}, and what is done with one. */
+public abstract class RequestsCommand implements Callable<Integer> {
     private static final Set<String> OPEN = Set.of("waiting", "approved");
 
     @Mixin
@@ -39,18 +35,55 @@ public final class ApprovalsCommand implements Callable<Integer> {
     @Option(names = "--all", description = "also those that have ended")
     private boolean all;
 
-    private ApprovalsCommand(Terminal terminal) {
+    private final String url;
+    private final String member;
+
+    @Command(
+            name = "requests",
+            description = "Lists changes that wait for reviewers; approves, rejects and commits them.",
+            footer = {"", "A loop's proposal needs no approval: its reviewer commits or rejects it."})
+    private static final class All extends RequestsCommand {
+        All(Terminal terminal) {
+            super(terminal, "/api/v1/change-requests", "changeRequests");
+        }
+    }
+
+@Command(
+        name = "approvals",
+        description = "Lists changes that need a second person; approves, rejects and commits them.",
+        footer = {"", "To ask for an approval, give --request-approval to the command that makes the change."})
+private static final class Approvals extends RequestsCommand {
+        Approvals(Terminal terminal) {
+            super(terminal, "/api/v1/approvals", "approvals");
+        }
+    }
+
+    private RequestsCommand(Terminal terminal, String url, String member) {
+        this.url = url;
+        this.member = member;
         server = new ServerOptions(terminal);
         output = new OutputOptions(terminal);
     }
 
-    public static CommandLine of(Terminal terminal) {
-        return new CommandLine(new ApprovalsCommand(terminal))
-                .addSubcommand(new ApprovalActions.Show(terminal))
-                .addSubcommand(new ApprovalActions.Approve(terminal))
-                .addSubcommand(new ApprovalActions.Reject(terminal))
-                .addSubcommand(new ApprovalActions.Commit(terminal))
-                .addSubcommand(new ApprovalActions.Withdraw(terminal));
+    public static CommandLine requests(Terminal terminal) {
+        return of(new All(terminal), terminal);
+    }
+
+    public static CommandLine approvals(Terminal terminal) {
+        return of(new Approvals(terminal), terminal);
+    }
+
+    String url() {
+        return url;
+    }
+
+    private static CommandLine of(RequestsCommand list, Terminal terminal) {
+        return new CommandLine(list)
+                .addSubcommand(new RequestActions.Show(terminal))
+                .addSubcommand(new RequestActions.Approve(terminal))
+                .addSubcommand(new RequestActions.Reject(terminal))
+                .addSubcommand(new RequestActions.Commit(terminal))
+                .addSubcommand(new RequestActions.Withdraw(terminal));
     }
 
     @Override
@@ -58,9 +91,9 @@ public final class ApprovalsCommand implements Callable<Integer> {
         try (ApiClient api = server.connect()) {
             ObjectNode document = Json.object();
             var table = new Table(List.of("request", "status", "author", "targets", "created", "comment"));
-            ArrayNode shown = document.putArray("approvals");
+            ArrayNode shown = document.putArray(member);
             for (JsonNode request :
-                    api.send(ApiRequest.get("/api/v1/approvals")).body().path("approvals")) {
+                    api.send(ApiRequest.get(url)).body().path(member)) {
                 if (all || OPEN.contains(request.path("status").asText())) {
                     shown.add(request);
                     table.row(List.of(

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.core.approval.ApprovalRequest;
+import dev.trimtab.core.changerequest.ChangeRequest;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Ends the requests for approval of one repository that neither a commit nor a latch waits for any more. Not thread-safe. */
-final class ChangeRequests {
+final class OpenRequests {
     private final Services services;
     private final String repository;
     private LeftOut ofCommits = new LeftOut();
     private Set<String> ofLatches = Set.of();
 
-    ChangeRequests(Services services, RepositorySettings repository) {
+    OpenRequests(Services services, RepositorySettings repository) {
         this.services = services;
         this.repository = repository.name();
     }
@@ -44,15 +44,15 @@ final class ChangeRequests {
         end(services, request -> owner(services, request).isEmpty());
     }
 
-    private static void end(Services services, Predicate<ApprovalRequest> isOver) {
-        services.approvals()
+    private static void end(Services services, Predicate<ChangeRequest> isOver) {
+        services.changeRequests()
                 .withdrawAll(request -> request.draft() == null
                         && request.author().startsWith(Follower.AUTHOR)
                         && isOver.test(request));
     }
 
     /** Only a change of {@code system} reaches the targets of other repositories. */
-    private static String owner(Services services, ApprovalRequest request) {
+    private static String owner(Services services, ChangeRequest request) {
         List<TargetId> targets = request.targets().stream().map(TargetId::new).toList();
         return services.authorities()
                 .repositories()

@@ -1,0 +1,108 @@
+package dev.trimtab.core.changerequest;
+
+import com.google.common.base.Suppliers;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.changerequest.ChangeRequest.Decision;
+import dev.trimtab.core.changerequest.ChangeRequest.Draft;
+import dev.trimtab.core.changerequest.ChangeRequest.Status;
+import dev.trimtab.core.changerequest.RequestStore.Stored;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.changeset.ConflictsException;
+import dev.trimtab.core.changeset.Review;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.VisibleChanges;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.core.changeset.ChangeSet;
+import dev.trimtab.core.changeset.SubmittedSets;
+import dev.trimtab.core.changeset.SubmittedSets.Submitted;
+import dev.trimtab.core.changerequest.ChangeRequests.View;
+import dev.trimtab.core.changerequest.ChangeRequests.Services;
+import java.util.SortedMap;
+import dev.trimtab.engine.tree.Edit;
+
+/** Who sees a change request, and who decides on it. It is seen by its author, and by whoever may read all of its difference. */
+record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequests.Reviewers reviewers) {
+    /** How people sign in. Service tokens and certificates are for programs. */
+    private static final Set<String> OF_PEOPLE = Set.of("password", "token", "oidc");
+
+    /** Empty if the request does not exist for this principal. */
+    Optional<View> view(Principal principal, Stored stored) {
+        ChangeRequest request = stored.request();
+        boolean isEnded = stored.status() == Status.COMMITTED;
+        if (request.madeBy(principal)) {
+            return Optional.of(new View(request, stored.status(), false, !isEnded));
+        }
+        if (!mayDoAll(principal, Action.READ, stored)) {
+            return Optional.empty();
+        }
+        boolean isReviewer = request.reviewerCommits()
+                ? reviewers.of(request.author()).filter(all -> all.test(principal)).isPresent()
+                : isPerson(principal) && !groups(principal, request).isEmpty();
+        boolean standsIn = !request.reviewerCommits() && isPerson(principal) && !request.isByPerson() && mayDoAll(principal, Action.WRITE, stored);
+        return Optional.of(new View(
+                request,
+                stored.status(),
+                stored.status().isOpen() && (isReviewer || standsIn),
+                !isEnded && isReviewer && !request.isByPerson()));
+    }
+
+    private boolean mayDoAll(Principal principal, Action action, Stored stored) {
+        Supplier<Map<TargetId, List<Path>>> places = Suppliers.memoize(() -> requests.places(stored));
+        return stored.request().targets().stream().map(TargetId::new).allMatch(target -> {
+            PolicyDecision decision = authorizer.decide(principal, action, target);
+            return decision.isEverything()
+                    || (decision.allowsAnything()
+                            && places.get().containsKey(target)
+                            && places.get().getOrDefault(target, List.of()).stream()
+                                    .allMatch(path -> decision.allows(Annotations.governed(path))));
+        });
+    }
+
+    /** The approver groups of a request that a principal is in. */
+    static Set<String> groups(Principal principal, ChangeRequest request) {
+        return request.needs().values().stream()
+                .flatMap(Set::stream)
+                .filter(principal.groups()::contains)
+                .collect(Collectors.toSet());
+    }
+
+    static boolean isPerson(Principal principal) {
+        return OF_PEOPLE.contains(principal.method());
+    }
+}

@@ -1,0 +1,277 @@
+package dev.trimtab.core.changerequest;
+
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.changeset.SubmittedSets.Submitted;
+import dev.trimtab.core.changeset.ChangeSet;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.groupingBy;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import dev.trimtab.model.Value;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.trimtab.core.changerequest.ChangeRequest.Status;
+import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.history.TransactionCodec;
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The requests in the store, and their bounds. One for an approval has two records: a small one that the check reads, and one with its difference. One that a reviewer commits is the record of its change set. Thread-safe. */
+final class RequestStore {
+    static final int COUNT_MAX = 500;
+    static final int OPEN_OF_ONE_AUTHOR_MAX = 50;
+    static final int BYTES_MAX = 1_000_000;
+    static final int BYTES_TOGETHER_MAX = 16_000_000;
+    private static final Duration KEPT = Duration.ofDays(30);
+    private static final String REQUESTS = "approvals/requests/";
+    private static final String CHANGES = "approvals/changes/";
+    private static final Comparator<Stored> NEWEST_FIRST = Comparator.comparing((Stored one) -> one.request().created()).reversed();
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .registerModule(new SimpleModule()
+                    .addSerializer(Instant.class, ToStringSerializer.instance)
+                    .addDeserializer(Instant.class, new JsonDeserializer<>() {
+                        @Override
+                        public Instant deserialize(JsonParser in, DeserializationContext context) throws IOException {
+                            return Instant.parse(in.getText());
+                        }
+                    }));
+
+    private final RecordStore store;
+    private final ChangeSets changeSets;
+    private final InstantSource clock;
+    private final Targets targets;
+    private final ChangeRequests.Reviewers reviewers;
+
+    /** @param set null unless a reviewer commits it */
+    record Stored(StoredRecord record, ChangeRequest request, Status status, @Nullable ChangeSet set) {
+        RecordChange replacedBy(ChangeRequest next) {
+            return RecordChange.replace(record, encode(next));
+        }
+    }
+
+    RequestStore(ChangeRequests.Services services, ChangeRequests.Reviewers reviewers) {
+        this.store = services.store();
+        this.changeSets = services.changeSets();
+        this.clock = services.clock();
+        this.targets = services.targets();
+        this.reviewers = reviewers;
+    }
+
+    /** The newest first. */
+    List<Stored> all() {
+        return Stream.concat(ofApproval().stream(), changeSets.submitted().all().stream().map(this::stored))
+                .sorted(NEWEST_FIRST)
+                .toList();
+    }
+
+    /** Those that their authors commit, the newest first. */
+    List<Stored> ofApproval() {
+        return store.records(REQUESTS).stream().map(this::decode).sorted(NEWEST_FIRST).toList();
+    }
+
+    Optional<Stored> find(String id) {
+        return store.find(REQUESTS + id).map(this::decode).or(() -> changeSets.submitted().find(id).map(this::stored));
+    }
+
+    Stored stored(Submitted one) {
+        Status status = reviewers.of(one.author()).isPresent() ? Status.WAITING : Status.OUTDATED;
+        return new Stored(one.record(), ChangeRequest.of(one), status, one.set());
+    }
+
+    /** Where it changes each target, without the targets that it migrates. */
+    Map<TargetId, List<Path>> places(Stored stored) {
+        ChangeSet set = stored.set();
+        if (set != null) {
+            return set.operations().stream().collect(groupingBy(Operation::target, mapping(Operation::path, toList())));
+        }
+        return changes(stored.request()).entrySet().stream()
+                .filter(one -> one.getValue().migrated().isEmpty())
+                .collect(toMap(Map.Entry::getKey, one -> one.getValue().edits().stream().map(Edit::path).toList()));
+    }
+
+    /** Empty if the request has just been removed. */
+    Map<TargetId, TargetChange> changes(ChangeRequest request) {
+        if (request.reviewerCommits()) {
+            return changeSets.submitted().find(request.id()).map(one -> changes(one.set())).orElse(Map.of());
+        }
+        return store.find(CHANGES + request.id())
+                .map(record -> {
+                    Map<TargetId, Revision> revisions = new HashMap<>();
+                    request.targets().forEach(target -> revisions.put(new TargetId(target), Revision.NONE));
+                    return TransactionCodec.decode(new CommittedTransaction(0, Base.UNKNOWN, revisions, record.value()))
+                            .targets();
+                })
+                .orElse(Map.of());
+    }
+
+    /** A submitted change set has one operation for each leaf, so each is an edit. */
+    private Map<TargetId, TargetChange> changes(ChangeSet set) {
+        Map<TargetId, TargetChange> changes = new HashMap<>();
+        for (TargetId target : set.targets()) {
+            List<Edit> edits = set.changes().stream()
+                    .filter(change -> change.operation().target().equals(target))
+                    .flatMap(change -> edit(change.operation(), change.before()))
+                    .toList();
+            targets.find(target).ifPresent(view -> changes.put(target, new TargetChange(view.snapshot().model().id(), Revision.NONE, edits)));
+        }
+        return changes;
+    }
+
+    private static Stream<Edit> edit(Operation operation, @Nullable String before) {
+        return operation.value() instanceof Value.Json(byte[] json, var _)
+                ? Stream.of(new Edit.Put(operation.path(), new String(json, StandardCharsets.UTF_8), before))
+                : Stream.ofNullable(before).map(old -> new Edit.Delete(operation.path(), old));
+    }
+
+    /** The record of its change set, if that is as it was at the request. */
+    Optional<StoredRecord> draft(ChangeRequest request) {
+        return Optional.ofNullable(request.draft())
+                .flatMap(draft -> changeSets
+                        .stored(request.author(), draft.id())
+                        .filter(record -> record.version() == draft.version()));
+    }
+
+    private Stored decode(StoredRecord record) {
+        try {
+            ChangeRequest request = JSON.readValue(record.value(), ChangeRequest.class);
+            return new Stored(record, request, status(request), null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(record.key() + " cannot be read", e);
+        }
+    }
+
+    private Status status(ChangeRequest request) {
+        if (request.committed() != null) {
+            return Status.COMMITTED;
+        }
+        if (request.rejection().isPresent()) {
+            return Status.REJECTED;
+        }
+        if (!clock.instant().isBefore(request.expires())) {
+            return Status.EXPIRED;
+        }
+        if (request.draft() != null
+                && request.draft().version() != 0
+                && draft(request).isEmpty()) {
+            return Status.OUTDATED;
+        }
+        return request.satisfies(request.needs()) ? Status.APPROVED : Status.WAITING;
+    }
+
+    private static byte[] encode(ChangeRequest request) {
+        try {
+            return JSON.writeValueAsBytes(request);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory failed", e);
+        }
+    }
+
+    /** Adds one that its author commits. */
+    void add(ChangeRequest request, Map<TargetId, TargetChange> changes) {
+        byte[] difference = TransactionCodec.encode(
+                new Transaction(0, request.created(), request.author(), "", IdempotencyKey.NONE, changes));
+        makeRoom(request.author(), difference.length);
+        if (!store.change(List.of(
+                RecordChange.create(REQUESTS + request.id(), encode(request)),
+                RecordChange.create(CHANGES + request.id(), difference)))) {
+            throw new IllegalStateException("there is a request " + request.id() + " already");
+        }
+    }
+
+    /** Refuses one more request that is beyond the bounds. Those that have ended make room for it, the oldest first. */
+    void makeRoom(String author, int bytes) {
+        if (bytes > BYTES_MAX) {
+            throw ChangeRequests.precondition("the difference has " + bytes + " bytes, and a change request at most "
+                    + BYTES_MAX + "; change less at once");
+        }
+        List<Stored> all = all();
+        if (all.stream()
+                        .filter(one ->
+                                one.status().isOpen() && one.request().author().equals(author))
+                        .count()
+                >= OPEN_OF_ONE_AUTHOR_MAX) {
+            throw full(author + " has " + OPEN_OF_ONE_AUTHOR_MAX
+                    + " open change requests; commit or withdraw one first");
+        }
+        for (Stored oldest : all.reversed()) {
+            boolean isOld = oldest.request().created().plus(KEPT).isBefore(clock.instant());
+            if (!isOld && hasRoomFor(bytes)) {
+                break;
+            }
+            if (!oldest.status().isOpen()) {
+                remove(oldest);
+            }
+        }
+        if (!hasRoomFor(bytes)) {
+            throw full("there are at most " + COUNT_MAX + " open change requests, with " + BYTES_TOGETHER_MAX
+                    + " bytes together; some have to be committed, rejected or withdrawn first");
+        }
+    }
+
+    private boolean hasRoomFor(int bytes) {
+        List<StoredRecord> all = new ArrayList<>(store.records(CHANGES));
+        changeSets.submitted().all().forEach(one -> all.add(one.record()));
+        return all.size() < COUNT_MAX
+                && all.stream().mapToLong(record -> record.value().length).sum() + bytes <= BYTES_TOGETHER_MAX;
+    }
+
+    private static FailureException full(String message) {
+        return new BlockedException(Check.APPROVAL, new Failure.FailedPrecondition(message));
+    }
+
+    /** Returns false if somebody else was faster. */
+    boolean replace(Stored stored, ChangeRequest next) {
+        List<RecordChange> changes = new ArrayList<>(List.of(stored.replacedBy(next)));
+        if (next.rejection().isPresent()) {
+            temporaryDraft(next).ifPresent(changes::add);
+        }
+        return store.change(changes);
+    }
+
+    /** Returns false if somebody else was faster. */
+    boolean remove(Stored stored) {
+        List<RecordChange> changes = new ArrayList<>(List.of(RecordChange.remove(stored.record())));
+        store.find(CHANGES + stored.request().id()).map(RecordChange::remove).ifPresent(changes::add);
+        temporaryDraft(stored.request()).ifPresent(changes::add);
+        return store.change(changes);
+    }
+
+    private Optional<RecordChange> temporaryDraft(ChangeRequest request) {
+        return draft(request)
+                .filter(_ -> request.draft() != null && request.draft().isTemporary())
+                .map(RecordChange::remove);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.trimtab.core.changeset;
+
+import dev.trimtab.core.changeset.ChangeSets.Commit;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.changeset.Drafts.Draft;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Mistake;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.RecordChangedException;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import java.util.function.BiPredicate;
+
+/** Makes a transaction of a change set, which removes it. */
+record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService transactions) {
+    /** @param present finds the change set anew for each attempt */
+    CommitResult commit(Principal owner, String id, Supplier<Optional<Draft>> present, Commit commit, UnaryOperator<CommitResult> confirm) {
+        if (present.get().isEmpty()) {
+            return confirm.apply(
+                    transactions.earlier(owner, commit.idempotencyKey()).orElseThrow(() -> ChangeSets.notFound(id)));
+        }
+        for (int i = 0; i < ChangeSets.ATTEMPTS; i++) {
+            Draft draft = present.get().orElseThrow(() -> ChangeSets.notFound(id));
+            Review review = reviews.of(owner, draft);
+            if (draft.set().changes().isEmpty()) {
+                throw new Failure.FailedPrecondition("change set " + id + " has no operations").asException();
+            }
+            if (!commit.force() && !review.conflicts().isEmpty()) {
+                throw new ConflictsException(review.conflicts());
+            }
+            try {
+                CommitResult result = transactions.commit(command(owner, draft, review, commit), commit.abandoned());
+                return confirmed(draft, result, confirm);
+            } catch (MistakesException e) {
+                if (e.mistakes().stream().noneMatch(mistake -> mistake.failure() instanceof Failure.Conflict)) {
+                    throw new MistakesException(Review.numbered(draft.set(), e.mistakes()));
+                }
+            } catch (RecordChangedException _) {
+                throw new Failure.FailedPrecondition(
+                                "change set " + id + " was changed by another request meanwhile; review it again")
+                        .asException();
+            }
+        }
+        throw ChangeSets.busy();
+    }
+
+    private CommitResult confirmed(Draft draft, CommitResult result, UnaryOperator<CommitResult> confirm) {
+        try {
+            return confirm.apply(result);
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Refused refused && refused.undoneBy() > 0) {
+                drafts.restore(draft);
+            }
+            throw e;
+        }
+    }
+
+    /** Expects the targets to be as they were reviewed: a conflict may not slip in before the commit. */
+    private static Command command(Principal owner, Draft draft, Review review, Commit commit) {
+        Map<TargetId, Revision> expected = new HashMap<>();
+        if (!commit.force()) {
+            draft.set()
+                    .targets()
+                    .forEach(target -> Optional.ofNullable(
+                                    review.preview().bases().get(target))
+                            .ifPresent(base -> expected.put(target, base.revision())));
+        }
+        return new Command(
+                        owner,
+                        draft.set().operations(),
+                        commit.comment().isEmpty() ? draft.set().title() : commit.comment(),
+                        commit.idempotencyKey(),
+                        expected,
+                        commit.dryRun(),
+                        commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
+                .awaiting(commit.confirmation());
+    }
+}
