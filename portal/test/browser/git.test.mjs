@@ -54,12 +54,12 @@ it('marks each value with its owner, and overrides Git for a time', async () => 
   await page.getByText('Git owns this.').waitFor();
 });
 
-it('shows what is applied, and a jump that is only proposed', async () => {
+it('shows what is applied, and a jump that only goes to a branch', async () => {
   await portal.request('PUT', '/aether/v2.1.x/followed/traffic-class/gold/pdb', 420);
   const page = await portal.signedIn('git');
   await page.getByRole('button', { name: 'Sync now' }).click();
   await page.getByText('applied', { exact: true }).waitFor();
   await page.getByText(/trimtab\/latch-.*-to-450/).waitFor();
-  await page.getByText('so it is only proposed').waitFor();
+  await page.getByText('so it only goes to a branch').waitFor();
   assert.deepEqual(await findings(page, width => portal.picture(page, `git ${width}`)), []);
 });

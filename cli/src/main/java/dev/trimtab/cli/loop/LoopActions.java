@@ -127,7 +127,7 @@ final class LoopActions {
         }
     }
 
-    @Command(name = "release", description = "Ends the holds that people's changes have put on a loop.")
+    @Command(name = "release", description = "Ends the back-offs that people's changes have put on a loop.")
     static final class Release implements Callable<Integer> {
         @Mixin
         private final ServerOptions server;
@@ -146,7 +146,7 @@ final class LoopActions {
         public Integer call() throws IOException {
             try (ApiClient api = server.connect()) {
                 api.send(new ApiRequest("POST", LoopsCommand.url(name) + "/release"));
-                terminal.out().println("loop " + Plain.safe(name) + " has no holds");
+                terminal.out().println("loop " + Plain.safe(name) + " has no back-offs");
                 return ExitCode.OK;
             }
         }

@@ -78,7 +78,8 @@ class ApprovalCommandsTest {
             String edit = request(run("admin", 1, "edit", "-t", "acme", CLASS, "--yes", "--request-approval"));
             assertThat(run("approver", 0, "approvals", "show", edit))
                     .contains(edit + ", waiting", "+ " + CLASS + "/qci = 5");
-            run("admin", 0, "approvals", "withdraw", edit);
+            assertThat(run("approver", 0, "requests")).contains(edit, "waiting");
+            run("admin", 0, "requests", "withdraw", edit);
             assertThat(clients.get("acme", CLASS + "/qci")).contains("4");
         }
     }

@@ -2503,11 +2503,11 @@ paths:
     get:
       operationId: getLoop
       tags: [loops]
-      summary: Read what a loop did, and what holds it back
+      summary: Read what a loop did, and what keeps it back
       responses:
         <<: *read-one
         '200':
-          description: The loop with its changes, refusals, holds and proposals.
+          description: The loop with its changes, refusals, back-offs (holds) and proposals.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Loop'}}
   /api/v1/loops/{name}/release:
@@ -2515,10 +2515,10 @@ paths:
     post:
       operationId: releaseLoop
       tags: [loops]
-      summary: End the holds that changes of others have put on a loop
+      summary: End the back-offs that changes of others have put on a loop
       responses:
         <<: *read-one
-        '204': {description: It has no holds.}
+        '204': {description: It has no back-offs.}
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/controllers:

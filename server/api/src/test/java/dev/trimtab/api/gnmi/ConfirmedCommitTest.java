@@ -1,5 +1,8 @@
 package dev.trimtab.api.gnmi;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+import io.grpc.protobuf.StatusProto;
+import com.google.rpc.ErrorInfo;
 import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.path;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
@@ -122,6 +125,17 @@ class ConfirmedCommitTest extends GnmiTest {
         refused(Code.FAILED_PRECONDITION, () -> client.delete("system", "/system/targets/target[name=" + target + "]"));
         client.update(client.target(), "/box/size", "5");
         assertThat(pending().orElseThrow().id()).isEqualTo("c");
+    }
+
+    @Test
+    void lockIsNamedForPrograms() throws Exception {
+        name("new", begin("c"));
+
+        var status = StatusProto.fromThrowable(catchThrowable(() -> client.update(target, "/box/size", "5")));
+
+        ErrorInfo info = status.getDetails(0).unpack(ErrorInfo.class);
+        assertThat(info.getReason()).isEqualTo("BLOCKED");
+        assertThat(info.getMetadataMap()).containsEntry("check", "lock");
     }
 
     @Test

@@ -35,10 +35,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** Keeps each loop's changes inside its rules, and holds a loop off the leaves that others change. Thread-safe. See ADR 62. */
+/** Keeps each loop's changes inside its rules, and keeps a loop off the leaves that others change. Thread-safe. See ADR 62. */
 final class GuardRails implements AdmissionCheck {
-    /** A hold that is younger is not written again, so that many writes of one leaf cost few records. */
-    private static final Duration HOLD_PRECISION = Duration.ofSeconds(1);
+    /** A back-off that is younger is not written again, so that many writes of one leaf cost few records. */
+    private static final Duration BACK_OFF_PRECISION = Duration.ofSeconds(1);
 
     /** How long a commit of a loop may wait for its confirmation, and so keep people out. */
     private static final Duration LOCK_MAX = Duration.ofMinutes(10);
@@ -113,19 +113,19 @@ final class GuardRails implements AdmissionCheck {
         if (write.command().dryRun()) {
             return Verdict.ALLOW;
         }
-        List<RecordChange> holds = new ArrayList<>();
+        List<RecordChange> backOffs = new ArrayList<>();
         for (Loop loop : loops.values()) {
             write.parts().forEach((target, part) -> {
                 if (loop.targets().contains(target)) {
-                    hold(loop, part, write).ifPresent(holds::add);
+                    backOff(loop, part, write).ifPresent(backOffs::add);
                 }
             });
         }
-        return new Verdict.Allow(holds);
+        return new Verdict.Allow(backOffs);
     }
 
     /** To commit the loop's own proposal is to agree with it. */
-    private Optional<RecordChange> hold(Loop loop, Candidate.Part part, Write write) {
+    private Optional<RecordChange> backOff(Loop loop, Candidate.Part part, Write write) {
         Set<Path> places = part.edits().stream()
                 .map(Edit::path)
                 .filter(path ->
@@ -134,13 +134,13 @@ final class GuardRails implements AdmissionCheck {
         if (places.isEmpty() || loop.hold().isZero() || SubmittedSets.isCommittedBy(write.command(), loop.name())) {
             return Optional.empty();
         }
-        Marks holds = marks.holds(loop, part.tree().target());
+        Marks backOffs = marks.holds(loop, part.tree().target());
         places.removeIf(place ->
-                holds.covering(place, write.time().minus(HOLD_PRECISION)).isPresent());
+                backOffs.covering(place, write.time().minus(BACK_OFF_PRECISION)).isPresent());
         return places.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        marks.add(holds, places, write.command().principal().subject(), write.time(), loop.hold()));
+                        marks.add(backOffs, places, write.command().principal().subject(), write.time(), loop.hold()));
     }
 
     private Verdict ofLoop(Loop loop, Write write) {
@@ -180,23 +180,23 @@ final class GuardRails implements AdmissionCheck {
 
     /** Returns the record that notes the changes, if a rule limits how often they are made. */
     private Optional<RecordChange> check(Loop loop, TargetId target, List<LeafChange> changes, Write write) {
-        // First the tree, then the holds: a change that the tree shows has its hold in the store.
+        // First the tree, then the back-offs: a change that the tree shows has its back-off in the store.
         TargetSnapshot committed = targets.require(target).snapshot();
-        Marks holds = marks.holds(loop, target);
+        Marks backOffs = marks.holds(loop, target);
         Marks writes = marks.writes(loop, target);
         Instant now = write.time();
         Set<Path> timed = new HashSet<>();
         for (LeafChange change : changes) {
             if (!write.command().dryRun() && !change.startsFrom(committed)) {
-                throw new RecordChangedException(holds.key());
+                throw new RecordChangedException(backOffs.key());
             }
             Path leaf = change.path();
             Rule rule = loop.ruleOf(target, leaf).orElseThrow();
-            holds.covering(leaf, now.minus(loop.hold())).ifPresent(mark -> {
+            backOffs.covering(leaf, now.minus(loop.hold())).ifPresent(mark -> {
                 throw loop.refusal(
                         "held",
                         rule.name(),
-                        mark.by() + " has changed " + leaf + ", which holds the loop off until "
+                        mark.by() + " has changed " + leaf + ", so the loop backs off until "
                                 + until(mark, loop.hold()));
             });
             loop.stops().forEach(stop -> stop.check(loop, target, leaf, targets));

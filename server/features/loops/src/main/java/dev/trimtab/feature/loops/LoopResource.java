@@ -40,15 +40,15 @@ record LoopResource(Loops loops, History history, TransactionJson json) {
         Query.of(ctx, Set.of());
         Loop loop = loops.require(principal, ctx.pathParam("name"));
         ObjectNode body = summary(principal, loop);
-        ArrayNode holds = body.putArray("holds");
-        loops.holds(principal, loop)
-                .forEach(hold -> holds.addObject()
-                        .put("target", hold.target().value())
-                        .put("path", hold.path().toString())
-                        .put("by", hold.by())
+        ArrayNode backOffs = body.putArray("holds");
+        loops.backOffs(principal, loop)
+                .forEach(backOff -> backOffs.addObject()
+                        .put("target", backOff.target().value())
+                        .put("path", backOff.path().toString())
+                        .put("by", backOff.by())
                         .put(
                                 "until",
-                                hold.until().truncatedTo(ChronoUnit.SECONDS).toString()));
+                                backOff.until().truncatedTo(ChronoUnit.SECONDS).toString()));
         ArrayNode refusals = body.putArray("refusals");
         loops.refusals(principal, loop)
                 .forEach(refusal -> refusals.addObject()

@@ -43,7 +43,7 @@ public final class Loops {
     private final Refusals refusals;
 
     /** A place that a loop must leave alone, because somebody has changed it. */
-    public record Hold(TargetId target, Path path, String by, Instant until) {}
+    public record BackOff(TargetId target, Path path, String by, Instant until) {}
 
     public Loops(
             RecordStore store, Targets targets, Authorizer authorizer, ChangeSets changeSets, ChangeRequests requests, InstantSource clock) {
@@ -99,20 +99,20 @@ this.requests = requests;
                 .orElseThrow(() -> new Failure.NotFound("loop " + name + " does not exist").asException());
     }
 
-    /** The holds that are in force, at places that {@code principal} may read. */
-    public List<Hold> holds(Principal principal, Loop loop) {
-        List<Hold> holds = new ArrayList<>();
+    /** The back-offs that are in force, at places that {@code principal} may read. */
+    public List<BackOff> backOffs(Principal principal, Loop loop) {
+        List<BackOff> backOffs = new ArrayList<>();
         for (TargetId target : new TreeSet<>(loop.targets())) {
             PolicyDecision reader = authorizer.decide(principal, Action.READ, target);
             marks.holds(loop, target).after(clock.instant().minus(loop.hold())).stream()
                     .filter(mark -> reader.access(mark.path()) != PolicyDecision.Access.NONE)
-                    .forEach(mark -> holds.add(
-                            new Hold(target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
+                    .forEach(mark -> backOffs.add(
+                            new BackOff(target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
         }
-        return holds;
+        return backOffs;
     }
 
-    /** Ends all holds of a loop. It is for those who may change its entry in {@code system}, and never for a loop. */
+    /** Ends all back-offs of a loop. It is for those who may change its entry in {@code system}, and never for a loop. */
     public void release(Principal principal, Loop loop) {
         if (isLoop(principal)
                 || !authorizer

@@ -35,25 +35,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** Refuses writes to what Git owns, or has them proposed.  */
+/** Refuses writes to what Git owns, or diverts them to a branch. */
 public final class AuthorityCheck implements AdmissionCheck {
     private static final int PLACES_MAX = 100;
 
     private final Authorities authorities;
 
     private final Authorizer authorizer;
-    private final Proposer proposer;
+    private final BranchPusher pusher;
 
     /** Pushes a change as a branch. */
     @FunctionalInterface
-    public interface Proposer {
+    public interface BranchPusher {
         /** Gives the name of the branch, or throws a {@link FailureException}. */
-        String propose(RepositorySettings repository, Command command);
+        String push(RepositorySettings repository, Command command);
     }
 
     /** Diverts a change to a branch of the repository. */
     private record ToBranch(
-            Proposer proposer,
+            BranchPusher pusher,
             RepositorySettings repository,
             String what,
             List<Failure.FailedPrecondition.Place> places)
@@ -67,20 +67,20 @@ public final class AuthorityCheck implements AdmissionCheck {
         public FailureException carryOut(Command command) {
             String outcome;
             try {
-                outcome = "it is proposed on the branch " + proposer.propose(repository, command) + " of "
+                outcome = "it is pushed to the branch " + pusher.push(repository, command) + " of "
                         + repository.url();
             } catch (FailureException e) {
-                outcome = "it could not be proposed: " + e.failure().message();
+                outcome = "it could not be pushed: " + e.failure().message();
             }
             return new BlockedException(Check.OWNERSHIP, new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places));
         }
     }
 
-    public AuthorityCheck(Authorities authorities, Authorizer authorizer, Proposer proposer) {
+    public AuthorityCheck(Authorities authorities, Authorizer authorizer, BranchPusher pusher) {
         this.authorities = authorities;
 
         this.authorizer = authorizer;
-        this.proposer = proposer;
+        this.pusher = pusher;
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class AuthorityCheck implements AdmissionCheck {
             return Verdict.ALLOW;
         }
         List<Failure.FailedPrecondition.Place> locked = new ArrayList<>();
-        Set<Optional<RepositorySettings>> proposable = new HashSet<>();
+        Set<Optional<RepositorySettings>> branchable = new HashSet<>();
         List<Overrides.Entry> overrides = authorities.overrides().active();
         for (TargetId target : write.named()) {
             var authority = new Authority(target, repositories, overrides);
@@ -106,7 +106,7 @@ public final class AuthorityCheck implements AdmissionCheck {
                     .limit(PLACES_MAX)
                     .forEach(path -> locked.add(new Failure.FailedPrecondition.Place(target, path)));
             if (!places.isEmpty() || write.parts().containsKey(target)) {
-                proposable.add(authority
+                branchable.add(authority
                         .repository()
                         .filter(one -> one.follow() != null
                                 && one.follow().proposes()
@@ -120,20 +120,20 @@ public final class AuthorityCheck implements AdmissionCheck {
                         write,
                         locked,
                         repositories,
-                        proposable.size() == 1 ? proposable.iterator().next() : Optional.empty());
+                        branchable.size() == 1 ? branchable.iterator().next() : Optional.empty());
     }
 
     private Verdict refuse(
             Write write,
             List<Failure.FailedPrecondition.Place> locked,
             Repositories repositories,
-            Optional<RepositorySettings> proposeTo) {
+            Optional<RepositorySettings> branchOf) {
 
         Failure.FailedPrecondition.Place first = locked.getFirst();
         RepositorySettings repository = repositories.of(first.target()).orElseThrow();
         String what = "Git owns " + first.path() + " of target " + first.target();
-        if (proposeTo.isPresent()) {
-            return new Verdict.Divert(new ToBranch(proposer, repository, what, locked));
+        if (branchOf.isPresent()) {
+            return new Verdict.Divert(new ToBranch(pusher, repository, what, locked));
         }
         String file = repository.file(
                 first.target(),
@@ -141,7 +141,7 @@ public final class AuthorityCheck implements AdmissionCheck {
         boolean proposes = Objects.requireNonNull(repository.follow()).proposes();
         return new Verdict.Deny(new BlockedException(Check.OWNERSHIP, new Failure.FailedPrecondition(
                         what + ": change " + file + " on the branch " + repository.branch() + " of " + repository.url()
-                                + (proposes ? ", or send the part that Git owns by itself to have it proposed" : ""),
+                                + (proposes ? ", or send the part that Git owns by itself to have it pushed as a branch" : ""),
                         locked)));
     }
 

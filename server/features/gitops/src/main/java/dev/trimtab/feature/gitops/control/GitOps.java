@@ -91,7 +91,7 @@ public final class GitOps implements Ownership, AutoCloseable {
                 new AuthorityCheck(
                         authorities,
                         authorizer,
-                        (repository, command) -> controller(repository.name()).propose(command)),
+                        (repository, command) -> controller(repository.name()).pushBranch(command)),
                 new StopRecords(authorities));
     }
 

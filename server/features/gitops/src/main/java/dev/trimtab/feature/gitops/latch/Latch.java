@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides for one leaf when its value is latched. Reads no clock. Not thread-safe. */
 public final class Latch {
-    /** A value that has left its step but settles in no other is latched after so many hold times. */
-    private static final int UNSETTLED_HOLDS = 3;
+    /** A value that has left its step but settles in no other is latched after so many dwell times. */
+    private static final int UNSETTLED_DWELLS = 3;
 
     private final LatchPolicy policy;
     private Instant last;
@@ -47,8 +47,8 @@ public final class Latch {
         }
         side = nowSide;
         step = nowStep;
-        boolean hasStayed = !now.isBefore(inStepSince.plus(policy.holdTime()))
-                || !now.isBefore(leftAt.plus(policy.holdTime().multipliedBy(UNSETTLED_HOLDS)));
+        boolean hasStayed = !now.isBefore(inStepSince.plus(policy.dwellTime()))
+                || !now.isBefore(leftAt.plus(policy.dwellTime().multipliedBy(UNSETTLED_DWELLS)));
         if (side == 0 || !hasStayed || now.isBefore(last.plus(policy.minInterval()))) {
             return Optional.empty();
         }
@@ -66,12 +66,12 @@ public final class Latch {
         return side == 0;
     }
 
-    /** There is no value; the hold time begins again with the next one. */
+    /** There is no value; the dwell time begins again with the next one. */
     public void lost() {
         side = 0;
     }
 
-    /** What was due has been committed or proposed. */
+    /** What was due has been committed or pushed as a branch. */
     public void done(Instant now) {
         last = now;
         leftAt = now;

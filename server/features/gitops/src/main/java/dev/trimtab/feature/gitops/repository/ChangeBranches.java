@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Pushes change requests as branches, for somebody to merge. Thread-safe. */
+/** Pushes changes as branches, for somebody to merge. Thread-safe. */
 final class ChangeBranches {
     private static final String PREFIX = "trimtab/proposal-";
     private static final int OPEN_MAX = 200;

@@ -48,7 +48,7 @@ final class Latcher {
     private static final Logger log = LoggerFactory.getLogger(Latcher.class);
     private static final int LEAVES_MAX = 10_000;
     private static final int SHOWN_MAX = 1000;
-    private static final int PROPOSED_MAX = 1000;
+    private static final int BRANCHES_MAX = 1000;
     /** Only tries values, and restores those that an administrator's policy names. */
     private static final Principal SERVER = Authority.git(Follower.AUTHOR + "latching", Set.of(Account.ADMINISTRATOR));
 
@@ -76,7 +76,7 @@ final class Latcher {
 
         private boolean hasPlaceInGit;
         private Latch.@Nullable Due due;
-        private String proposal = "";
+        private String branch = "";
         private String alert = "";
         /** The request for approval that its restoring waits for. */
         private String request = "";
@@ -95,7 +95,7 @@ final class Latcher {
         }
 
         /** Whether what is due is for somebody to merge. */
-        boolean proposes() {
+        boolean needsBranch() {
             return due != null && (due.isJump() || policy.proposes());
         }
 
@@ -219,19 +219,19 @@ final class Latcher {
         }
         if (leaf.latch.isInside()) {
             leaf.alert = "";
-            leaf.proposal = "";
+            leaf.branch = "";
         } else if (due != null) {
-            boolean isProposed = (due.isJump() || leaf.policy.proposes())
+            boolean isPushed = (due.isJump() || leaf.policy.proposes())
                     && due.step().toPlainString().equals(proposed);
-            leaf.due = isProposed ? null : due;
-            leaf.proposal = isProposed ? branch(leaf, due, position) : leaf.proposal;
+            leaf.due = isPushed ? null : due;
+            leaf.branch = isPushed ? branch(leaf, due, position) : leaf.branch;
             if (due.isJump()) {
                 alert(
                         leaf,
                         "the value is more than "
                                 + Objects.requireNonNull(leaf.policy.maxJump())
                                         .stripTrailingZeros()
-                                        .toPlainString() + " away from the latched one, so it is only proposed");
+                                        .toPlainString() + " away from the latched one, so it only goes to a branch");
             }
         }
     }
@@ -299,16 +299,16 @@ final class Latcher {
         }
     }
 
-    /** Pushes the proposals that are due, each as a branch on top of the position. */
-    void propose(Position position) throws BackendException {
+    /** Pushes the latches that are due and need a review, each as a branch on top of the position. */
+    void pushBranches(Position position) throws BackendException {
         for (Leaf leaf : leaves.values()) {
             Latch.Due due = leaf.due;
-            if (due != null && leaf.proposes()) {
+            if (due != null && leaf.needsBranch()) {
                 var own = new Checkout(remote, services.keys(), position.commit);
-                if (position.proposed.size() >= PROPOSED_MAX && !position.proposed.containsKey(leaf.name())) {
-                    alert(leaf, PROPOSED_MAX + " proposals are open already");
+                if (position.proposed.size() >= BRANCHES_MAX && !position.proposed.containsKey(leaf.name())) {
+                    alert(leaf, BRANCHES_MAX + " branches are open already");
                 } else if (edit(leaf, due, own) && own.commit(note(List.of(leaf)))) {
-                    leaf.proposal = ChangeBranches.push(remote, own.commit(), branch(leaf, due, position));
+                    leaf.branch = ChangeBranches.push(remote, own.commit(), branch(leaf, due, position));
                     position.proposed.put(leaf.name(), due.step().toPlainString());
                     position.save(services.store(), repository.name());
                 }
@@ -322,12 +322,12 @@ final class Latcher {
                 + due.step().toPlainString();
     }
 
-    /** Adds one commit with the latches that are due and need no proposal. */
+    /** Adds one commit with the latches that are due and need no branch. */
     void commit(Position position, Checkout checkout) throws BackendException {
         List<Leaf> edited = new ArrayList<>();
         for (Leaf leaf : leaves.values()) {
             Latch.Due due = leaf.due;
-            if (due != null && !leaf.proposes() && edit(leaf, due, checkout)) {
+            if (due != null && !leaf.needsBranch() && edit(leaf, due, checkout)) {
                 edited.add(leaf);
                 position.latched = services.clock().instant().getEpochSecond();
             }
@@ -340,7 +340,7 @@ final class Latcher {
     /** What {@link #commit} has made is in the branch. */
     void pushed(Position position) {
         leaves.values().stream()
-                .filter(leaf -> leaf.due != null && !leaf.proposes())
+                .filter(leaf -> leaf.due != null && !leaf.needsBranch())
                 .forEach(leaf -> done(leaf, position));
     }
 
@@ -414,7 +414,7 @@ final class Latcher {
                             entry, "observed", leaf.observed == null ? "" : leaf.observed.toPlainString());
                     RepositoryController.putIfAny(
                             entry, "latched", leaf.latched == null ? "" : leaf.latched.toPlainString());
-                    RepositoryController.putIfAny(entry, "proposal", leaf.proposal);
+                    RepositoryController.putIfAny(entry, "proposal", leaf.branch);
                     RepositoryController.putIfAny(entry, "alert", leaf.alert);
                 });
     }

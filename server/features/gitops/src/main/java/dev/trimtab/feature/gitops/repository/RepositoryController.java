@@ -134,7 +134,7 @@ public final class RepositoryController implements Controller {
     }
 
     /** Pushes what a command would change as a branch, on the caller's thread, and gives its name. */
-    public String propose(Command command) {
+    public String pushBranch(Command command) {
         try {
             return branches.offer(command);
         } catch (BackendException | FileException e) {
@@ -323,7 +323,7 @@ public final class RepositoryController implements Controller {
         rollouts = progress;
         writer.pushed(next.written);
         services.unrestored().forgetReleases(target -> next.known.contains(target.value()));
-        latcher.propose(position); // last, so that a forge that refuses new branches holds up nothing else
+        latcher.pushBranches(position); // last, so that a forge that refuses new branches holds up nothing else
         latcher.sample(position, files);
         return true;
     }

@@ -23,7 +23,7 @@ public record LatchPolicy(
         @Nullable Observed observed,
         Rounding rounding,
         int hysteresisPercent,
-        Duration holdTime,
+        Duration dwellTime,
         Duration minInterval,
         @Nullable BigDecimal minimum,
         @Nullable BigDecimal maximum,
