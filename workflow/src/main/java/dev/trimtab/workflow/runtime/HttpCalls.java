@@ -1,10 +1,15 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Login;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.JsonSize;
@@ -12,11 +17,11 @@ import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -26,9 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -42,27 +44,21 @@ public final class HttpCalls implements AutoCloseable {
     /** The request is sent again after the next start. */
     private static final Failure STOPS = new Failure.Unavailable("the server", Duration.ofSeconds(1));
 
-    private static final Login ANONYMOUS = new Login("", "", false, Optional.empty());
+    private static final String MASK = "********";
 
     private final Definitions definitions;
-    private final Login.Source logins;
+    private final CredentialSource logins;
     private final ObjectMapper json = new ObjectMapper();
-    private final HttpClient client = builder().build();
+    private final HttpClients clients = new HttpClients();
     private volatile boolean closed;
 
     /** An answer in which the credentials of the request are masked. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Response(int status, Map<String, List<String>> headers, byte[] body) {}
 
-    HttpCalls(Definitions definitions, Login.Source logins) {
+    HttpCalls(Definitions definitions, CredentialSource logins) {
         this.definitions = definitions;
         this.logins = logins;
-    }
-
-    private static HttpClient.Builder builder() {
-        return HttpClient.newBuilder()
-                .connectTimeout(Duration.ofSeconds(10))
-                .followRedirects(HttpClient.Redirect.NEVER);
     }
 
     /**
@@ -84,50 +80,70 @@ public final class HttpCalls implements AutoCloseable {
     public Response exchange(Effect.Request request, String key) throws ProblemException {
         Login login = login(request);
         HttpRequest http = http(request, key, login);
-        Optional<HttpClient> own =
-                login.tls().map(tls -> builder().sslContext(tls).build());
-        CompletableFuture<HttpResponse<byte[]>> answer =
-                own.orElse(client).sendAsync(http, BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX));
         try {
-            return redacted(answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS), login);
+            return redacted(clients.send(http, login.tls(), TIMEOUT, BYTES_MAX), login);
         } catch (TimeoutException _) {
-            answer.cancel(true);
             throw failed(504, request, "the answer took longer than " + TIMEOUT.toSeconds() + " s");
-        } catch (ExecutionException e) {
+        } catch (IOException e) {
             if (closed) {
                 throw STOPS.asException();
             }
             throw failed(
                     503,
                     request,
-                    "there is no answer of at most " + BYTES_MAX + " bytes: "
-                            + login.redact(String.valueOf(e.getCause())));
+                    "there is no answer of at most " + BYTES_MAX + " bytes: " + redact(e.toString(), login));
         } catch (InterruptedException _) {
-            answer.cancel(true);
             Thread.currentThread().interrupt();
             throw STOPS.asException();
-        } finally {
-            own.ifPresent(HttpClient::shutdownNow);
         }
+    }
+
+    /** Masks the secret where an answer repeats it: as it is, or encoded for JSON, a URL or the header. */
+    private static String redact(String text, Login login) {
+        String secret = login.secret();
+        if (secret.isEmpty()) {
+            return text;
+        }
+        String basic = Login.basic(login.username(), secret).replace("=", "");
+        String redacted = text;
+        for (String form : List.of(basic, secret, URLEncoder.encode(secret, StandardCharsets.UTF_8))) {
+            String inJson = new String(JsonStringEncoder.getInstance().quoteAsString(form));
+            redacted = redacted.replace(inJson.replace("/", "\\/"), MASK)
+                    .replace(inJson, MASK)
+                    .replace(form, MASK);
+        }
+        return redacted;
     }
 
     private static Response redacted(HttpResponse<byte[]> response, Login login) {
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         response.headers()
                 .map()
-                .forEach((name, values) ->
-                        headers.put(name, values.stream().map(login::redact).toList()));
+                .forEach((name, values) -> headers.put(
+                        name, values.stream().map(value -> redact(value, login)).toList()));
         String bytes = new String(response.body(), StandardCharsets.ISO_8859_1); // keeps every byte; secrets are ASCII
-        return new Response(response.statusCode(), headers, login.redact(bytes).getBytes(StandardCharsets.ISO_8859_1));
+        return new Response(response.statusCode(), headers, redact(bytes, login).getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** @throws ProblemException if the request may not be sent, or its credentials cannot be read */
+    /**
+     * The login that a request is sent with.
+     *
+     * @throws ProblemException if the request may not be sent, or its credentials cannot be read
+     */
     public Login login(Effect.Request request) throws ProblemException {
         requireAllowed(request);
-        return request.credentials() == null ? ANONYMOUS : logins.read(request.credentials());
+        try {
+            return request.credentials() == null ? Login.ANONYMOUS : Login.of(logins.named(request.credentials()));
+        } catch (CredentialsException e) {
+            throw new ProblemException(Problem.standard("configuration", 400, e.getMessage()));
+        }
     }
 
-    /** @throws ProblemException if its host may not be called, or may not get its credentials */
+    /**
+     * Checks a request against the allow-lists.
+     *
+     * @throws ProblemException if its host may not be called, or may not get its credentials
+     */
     public void requireAllowed(Effect.Request request) throws ProblemException {
         URI uri = uri(request);
         String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
@@ -168,6 +184,7 @@ public final class HttpCalls implements AutoCloseable {
         try {
             JsonNode body = request.body();
             HttpRequest.Builder http = HttpRequest.newBuilder(uri(request))
+                    .version(HttpClient.Version.HTTP_2)
                     .method(
                             request.method(),
                             body == null || body.isNull()
@@ -228,6 +245,6 @@ public final class HttpCalls implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        client.shutdownNow();
+        clients.close();
     }
 }

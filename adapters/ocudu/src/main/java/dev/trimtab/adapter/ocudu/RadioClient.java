@@ -13,6 +13,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.connections.HttpClients;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
@@ -39,9 +40,7 @@ final class RadioClient implements SystemClient {
     private volatile @Nullable ClientContext context;
 
     RadioClient(Authorities authorities) {
-        HttpClient.Builder builder = HttpClient.newBuilder();
-        authorities.context().ifPresent(builder::sslContext);
-        http = builder.build();
+        http = HttpClients.create(HttpClients.CONNECT_TIMEOUT, authorities.context());
     }
 
     @Override

@@ -7,12 +7,12 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Encodings;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -75,14 +75,14 @@ final class CoreAccounts implements Login {
     private JsonNode account(String core) throws BackendRefusedException {
         try {
             return DocumentReader.DEFAULT
-                    .json(Encodings.decode(Files.readAllBytes(file)))
+                    .json(Encodings.decode(CredentialFile.read(file).bytes()))
                     .json()
                     .path(core);
         } catch (DocumentException e) {
             // Without the cause, which may quote a password.
             throw new BackendRefusedException("the accounts for the cores cannot be read from " + file + ": line "
                     + e.line() + " is not JSON in UTF-8, or repeats a key");
-        } catch (IOException e) {
+        } catch (CredentialsException _) {
             throw new BackendRefusedException("the accounts for the cores cannot be read from " + file);
         }
     }

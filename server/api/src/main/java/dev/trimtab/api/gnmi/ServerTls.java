@@ -1,6 +1,6 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.store.tls.PemTls;
+import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.store.tls.TlsFiles;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
@@ -11,7 +11,6 @@ import io.grpc.util.AdvancedTlsX509TrustManager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -64,8 +63,8 @@ final class ServerTls implements AutoCloseable {
         return manager;
     }
 
-    private static void use(AdvancedTlsX509KeyManager manager, PemTls tls) {
-        manager.updateIdentityCredentials(tls.chain().toArray(X509Certificate[]::new), tls.key());
+    private static void use(AdvancedTlsX509KeyManager manager, CertifiedKey tls) {
+        manager.updateIdentityCredentials(tls.certificates(), tls.key());
     }
 
     private AdvancedTlsX509TrustManager trust(Path authorities) throws IOException, GeneralSecurityException {

@@ -6,6 +6,7 @@ import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.controller.Supervisor;
@@ -16,7 +17,6 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.workflow.runtime.Library;
-import dev.trimtab.workflow.runtime.Login;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +42,7 @@ public record Infrastructure(
         Backups backups,
         Identities identities,
         Optional<SignIns> signIns,
-        Login.Source logins,
+        CredentialSource logins,
         Library library,
         RequestMemory memory,
         Supervisor supervisor,

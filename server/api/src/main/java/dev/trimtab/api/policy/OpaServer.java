@@ -13,6 +13,8 @@ import dev.failsafe.CircuitBreaker;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeExecutor;
 import dev.failsafe.Timeout;
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.HttpClients;
 import dev.trimtab.core.authz.PolicyDecision;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,14 +48,15 @@ final class OpaServer implements PolicyEngine {
     }
 
     private static OpaRestClient client(OpaSettings settings) {
-        HttpClient.Builder http = HttpClient.newBuilder().connectTimeout(settings.timeout());
-        settings.tls().ifPresent(http::sslContext);
-        return new OpaRestClient(new OpaConfiguration(settings.url().toString()), http.build(), JSON) {
+        HttpClient http = HttpClients.create(settings.timeout(), settings.tls());
+        return new OpaRestClient(new OpaConfiguration(settings.url().toString()), http, JSON) {
             @Override
             public HttpRequest.Builder getBasicRequestBuilder(String endpoint) {
                 HttpRequest.Builder request = super.getBasicRequestBuilder(endpoint);
                 settings.token()
-                        .ifPresent(file -> request.header("Authorization", "Bearer " + OpaSettings.token(file)));
+                        .ifPresent(file -> request.header(
+                                "Authorization",
+                                "Bearer " + CredentialFile.read(file).token()));
                 return request;
             }
         };
