@@ -1,5 +1,7 @@
 package dev.trimtab.core.changerequest;
 
+import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.Table;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.core.command.BlockedException;
@@ -56,10 +58,8 @@ final class RequestStore {
     static final int BYTES_MAX = 1_000_000;
     static final int BYTES_TOGETHER_MAX = 16_000_000;
     private static final Duration KEPT = Duration.ofDays(30);
-    private static final String REQUESTS = "approvals/requests/";
-    private static final String CHANGES = "approvals/changes/";
     private static final Comparator<Stored> NEWEST_FIRST = Comparator.comparing((Stored one) -> one.request().created()).reversed();
-    private static final ObjectMapper JSON = new ObjectMapper()
+    private static final Codec<ChangeRequest> CODEC = Codec.json(new ObjectMapper()
             .registerModule(new SimpleModule()
                     .addSerializer(Instant.class, ToStringSerializer.instance)
                     .addDeserializer(Instant.class, new JsonDeserializer<>() {
@@ -67,9 +67,11 @@ final class RequestStore {
                         public Instant deserialize(JsonParser in, DeserializationContext context) throws IOException {
                             return Instant.parse(in.getText());
                         }
-                    }));
+                    })), ChangeRequest.class);
 
     private final RecordStore store;
+    private final Table<ChangeRequest> requests;
+    private final Table<byte[]> differences;
     private final ChangeSets changeSets;
     private final InstantSource clock;
     private final Targets targets;
@@ -78,12 +80,14 @@ final class RequestStore {
     /** @param set null unless a reviewer commits it */
     record Stored(StoredRecord record, ChangeRequest request, Status status, @Nullable ChangeSet set) {
         RecordChange replacedBy(ChangeRequest next) {
-            return RecordChange.replace(record, encode(next));
+            return RecordChange.replace(record, CODEC.encode().apply(next));
         }
     }
 
     RequestStore(ChangeRequests.Services services, ChangeRequests.Reviewers reviewers) {
         this.store = services.store();
+this.requests = new Table<>(store, "approvals/requests/", CODEC);
+this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
         this.changeSets = services.changeSets();
         this.clock = services.clock();
         this.targets = services.targets();
@@ -99,11 +103,11 @@ final class RequestStore {
 
     /** Those that their authors commit, the newest first. */
     List<Stored> ofApproval() {
-        return store.records(REQUESTS).stream().map(this::decode).sorted(NEWEST_FIRST).toList();
+        return requests.rows().stream().map(this::stored).sorted(NEWEST_FIRST).toList();
     }
 
     Optional<Stored> find(String id) {
-        return store.find(REQUESTS + id).map(this::decode).or(() -> changeSets.submitted().find(id).map(this::stored));
+        return requests.find(id).map(this::stored).or(() -> changeSets.submitted().find(id).map(this::stored));
     }
 
     Stored stored(Submitted one) {
@@ -127,11 +131,11 @@ final class RequestStore {
         if (request.reviewerCommits()) {
             return changeSets.submitted().find(request.id()).map(one -> changes(one.set())).orElse(Map.of());
         }
-        return store.find(CHANGES + request.id())
-                .map(record -> {
+        return differences.get(request.id())
+                .map(bytes -> {
                     Map<TargetId, Revision> revisions = new HashMap<>();
                     request.targets().forEach(target -> revisions.put(new TargetId(target), Revision.NONE));
-                    return TransactionCodec.decode(new CommittedTransaction(0, Base.UNKNOWN, revisions, record.value()))
+                    return TransactionCodec.decode(new CommittedTransaction(0, Base.UNKNOWN, revisions, bytes))
                             .targets();
                 })
                 .orElse(Map.of());
@@ -164,13 +168,9 @@ final class RequestStore {
                         .filter(record -> record.version() == draft.version()));
     }
 
-    private Stored decode(StoredRecord record) {
-        try {
-            ChangeRequest request = JSON.readValue(record.value(), ChangeRequest.class);
-            return new Stored(record, request, status(request), null);
-        } catch (IOException e) {
-            throw new UncheckedIOException(record.key() + " cannot be read", e);
-        }
+    private Stored stored(Table.Row<ChangeRequest> row) {
+        ChangeRequest request = row.value();
+        return new Stored(row.record(), request, status(request), null);
     }
 
     private Status status(ChangeRequest request) {
@@ -191,22 +191,14 @@ final class RequestStore {
         return request.satisfies(request.needs()) ? Status.APPROVED : Status.WAITING;
     }
 
-    private static byte[] encode(ChangeRequest request) {
-        try {
-            return JSON.writeValueAsBytes(request);
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory failed", e);
-        }
-    }
-
     /** Adds one that its author commits. */
     void add(ChangeRequest request, Map<TargetId, TargetChange> changes) {
         byte[] difference = TransactionCodec.encode(
                 new Transaction(0, request.created(), request.author(), "", IdempotencyKey.NONE, changes));
         makeRoom(request.author(), difference.length);
         if (!store.change(List.of(
-                RecordChange.create(REQUESTS + request.id(), encode(request)),
-                RecordChange.create(CHANGES + request.id(), difference)))) {
+                requests.creation(request.id(), request),
+                differences.creation(request.id(), difference)))) {
             throw new IllegalStateException("there is a request " + request.id() + " already");
         }
     }
@@ -242,8 +234,7 @@ final class RequestStore {
     }
 
     private boolean hasRoomFor(int bytes) {
-        List<StoredRecord> all = new ArrayList<>(store.records(CHANGES));
-        changeSets.submitted().all().forEach(one -> all.add(one.record()));
+        List<StoredRecord> all = Stream.concat(differences.rows().stream().map(Table.Row::record), changeSets.submitted().all().stream().map(Submitted::record)).toList();
         return all.size() < COUNT_MAX
                 && all.stream().mapToLong(record -> record.value().length).sum() + bytes <= BYTES_TOGETHER_MAX;
     }
@@ -264,7 +255,7 @@ final class RequestStore {
     /** Returns false if somebody else was faster. */
     boolean remove(Stored stored) {
         List<RecordChange> changes = new ArrayList<>(List.of(RecordChange.remove(stored.record())));
-        store.find(CHANGES + stored.request().id()).map(RecordChange::remove).ifPresent(changes::add);
+        differences.find(stored.request().id()).map(Table.Row::removal).ifPresent(changes::add);
         temporaryDraft(stored.request()).ifPresent(changes::add);
         return store.change(changes);
     }

@@ -1,10 +1,15 @@
 package dev.trimtab.core.changeset;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.Table.Row;
+import dev.trimtab.core.store.Table;
 import java.net.URLDecoder;
 import com.google.common.base.Suppliers;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
 import java.net.URLEncoder;
@@ -21,10 +26,12 @@ import java.util.stream.Collectors;
 final class Drafts {
     private static final String KEYS = "change-sets/";
 
-    private final ConfigStore store;
+    private final RecordStore store;
+    private final Table<ChangeSet> sets;
 
-    Drafts(ConfigStore store) {
+    Drafts(RecordStore store) {
         this.store = store;
+        this.sets = new Table<>(store, KEYS, new Codec<>(ChangeSetCodec::encode, (key, bytes) -> ChangeSetCodec.decode(id(key), bytes)));
     }
 
     /**
@@ -44,18 +51,16 @@ final class Drafts {
 
     /** Those of one owner that are not over, the oldest first. */
     List<Draft> of(String owner, Instant now) {
-        return store.records(prefix(owner)).stream()
-                .filter(record -> isAlive(record, now))
-                .map(record -> draft(owner, record))
-                .sorted((one, other) ->
-                        one.set().created().compareTo(other.set().created()))
+        return alive(owner, now)
+                .map(Drafts::draft)
+                .sorted(Comparator.comparing(one -> one.set().created()))
                 .toList();
     }
 
     /** The owners whose names begin like this, and who have any. */
     List<String> owners(String beginning) {
-        return store.records(KEYS + URLEncoder.encode(beginning, StandardCharsets.UTF_8)).stream()
-                .map(record -> record.key().substring(KEYS.length(), record.key().lastIndexOf('/')))
+        return sets.rows(URLEncoder.encode(beginning, StandardCharsets.UTF_8)).stream()
+                .map(row -> row.id().substring(0, row.id().indexOf('/')))
                 .distinct()
                 .map(owner -> URLDecoder.decode(owner, StandardCharsets.UTF_8))
                 .toList();
@@ -63,52 +68,51 @@ final class Drafts {
 
     /** The versions of their records, by their ids. */
     Map<String, Long> versions(String owner, Instant now) {
-        return store.records(prefix(owner)).stream()
-                .filter(record -> isAlive(record, now))
-                .collect(Collectors.toMap(record -> id(owner, record), StoredRecord::version));
+        return alive(owner, now).collect(Collectors.toMap(row -> id(row.id()), Row::version));
     }
 
     /** What all of one owner but {@code id} take of the store. */
     long bytesBeside(String owner, String id, Instant now) {
-        return store.records(prefix(owner)).stream()
-                .filter(record -> isAlive(record, now) && !id(owner, record).equals(id))
-                .mapToLong(record -> record.value().length)
+        return alive(owner, now)
+                .filter(row -> !id(row.id()).equals(id))
+                .mapToLong(row -> row.record().value().length)
                 .sum();
     }
 
-    private static String id(String owner, StoredRecord record) {
-        return record.key().substring(prefix(owner).length());
-    }
-
     Optional<Draft> find(String owner, String id, Instant now) {
-        return store.find(prefix(owner) + id)
-                .filter(record -> isAlive(record, now))
-                .map(record -> draft(owner, record));
+        return sets.find(folder(owner) + id).filter(row -> isAlive(row, now)).map(Drafts::draft);
     }
 
-    private static Draft draft(String owner, StoredRecord record) {
-        return new Draft(record, Suppliers.memoize(() -> ChangeSetCodec.decode(id(owner, record), record.value())));
+    private Stream<Row<ChangeSet>> alive(String owner, Instant now) {
+        return sets.rows(folder(owner)).stream().filter(row -> isAlive(row, now));
     }
 
-    private static boolean isAlive(StoredRecord record, Instant now) {
-        return ChangeSetCodec.edited(record.value()).plus(ChangeSet.LIFETIME).isAfter(now);
+    private static Draft draft(Row<ChangeSet> row) {
+        return new Draft(row.record(), Suppliers.memoize(row::value));
+    }
+
+    private static boolean isAlive(Row<ChangeSet> row, Instant now) {
+        return ChangeSetCodec.edited(row.record().value()).plus(ChangeSet.LIFETIME).isAfter(now);
+    }
+
+    private static String id(String key) {
+        return key.substring(key.indexOf('/') + 1);
     }
 
     /** No owner's name leads to the change sets of another one: what could end it is escaped. */
+    private static String folder(String owner) {
+        return URLEncoder.encode(owner, StandardCharsets.UTF_8) + "/";
+    }
+
+    /** Begins the keys of an owner's records. */
     static String prefix(String owner) {
-        return KEYS + URLEncoder.encode(owner, StandardCharsets.UTF_8) + "/";
+        return KEYS + folder(owner);
     }
 
     /** Adds one, and removes those of everybody that are over. */
     void create(String owner, ChangeSet set, Instant now) {
-        List<Proposal> over = store.records(KEYS).stream()
-                .filter(record -> !isAlive(record, now))
-                .map(record -> Proposal.ofRecords(List.of(RecordChange.remove(record))))
-                .toList();
-        if (!over.isEmpty()) {
-            store.commit(over);
-        }
-        if (!change(RecordChange.create(prefix(owner) + set.id(), ChangeSetCodec.encode(set)))) {
+        sets.removeIf(row -> !isAlive(row, now));
+        if (!change(sets.creation(folder(owner) + set.id(), set))) {
             throw new IllegalStateException("there is a change set " + set.id() + " already");
         }
     }
@@ -133,6 +137,6 @@ final class Drafts {
     }
 
     private boolean change(RecordChange change) {
-        return store.commit(List.of(Proposal.ofRecords(List.of(change)))).getFirst() instanceof CommitOutcome.Committed;
+        return store.change(List.of(change));
     }
 }
