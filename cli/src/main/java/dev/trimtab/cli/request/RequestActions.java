@@ -1,7 +1,5 @@
 package dev.trimtab.cli.request;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
@@ -20,8 +18,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The commands for one request. */
 final class RequestActions {

@@ -48,11 +48,11 @@ public abstract class RequestsCommand implements Callable<Integer> {
         }
     }
 
-@Command(
-        name = "approvals",
-        description = "Lists changes that need a second person; approves, rejects and commits them.",
-        footer = {"", "To ask for an approval, give --request-approval to the command that makes the change."})
-private static final class Approvals extends RequestsCommand {
+    @Command(
+            name = "approvals",
+            description = "Lists changes that need a second person; approves, rejects and commits them.",
+            footer = {"", "To ask for an approval, give --request-approval to the command that makes the change."})
+    private static final class Approvals extends RequestsCommand {
         Approvals(Terminal terminal) {
             super(terminal, "/api/v1/approvals", "approvals");
         }
@@ -92,8 +92,7 @@ private static final class Approvals extends RequestsCommand {
             ObjectNode document = Json.object();
             var table = new Table(List.of("request", "status", "author", "targets", "created", "comment"));
             ArrayNode shown = document.putArray(member);
-            for (JsonNode request :
-                    api.send(ApiRequest.get(url)).body().path(member)) {
+            for (JsonNode request : api.send(ApiRequest.get(url)).body().path(member)) {
                 if (all || OPEN.contains(request.path("status").asText())) {
                     shown.add(request);
                     table.row(List.of(

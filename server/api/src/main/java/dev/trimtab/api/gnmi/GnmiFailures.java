@@ -1,6 +1,5 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.command.BlockedException;
 import com.google.protobuf.Any;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
@@ -10,6 +9,7 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import dev.trimtab.codec.CodecException;
 import dev.trimtab.codec.UnsupportedValueException;
+import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -68,7 +68,8 @@ final class GnmiFailures {
                 .setMessage(StatusBounds.text(failure.message()));
         details(failure).forEach(detail -> status.addDetails(Any.pack(detail)));
         if (thrown instanceof BlockedException blocked) {
-            status.addDetails(Any.pack(info("BLOCKED", Map.of("check", blocked.check().word()))));
+            status.addDetails(
+                    Any.pack(info("BLOCKED", Map.of("check", blocked.check().word()))));
         }
         return StatusProto.toStatusRuntimeException(status.build());
     }

@@ -10,9 +10,9 @@ import dev.trimtab.core.audit.AuditQuery;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -178,7 +178,7 @@ class AuditLogTest {
             long last = store.lastIndex();
             Base base = last == 0 ? Base.NONE : new Base(new Revision(last), new UUID(0, last));
             store.commit(
-                    List.of(new Proposal(new UUID(0, last + 1), Map.of(target, base), Map.of(), payload, List.of())));
+                    List.of(new Append(new UUID(0, last + 1), Map.of(target, base), Map.of(), payload, List.of())));
         }
     }
 

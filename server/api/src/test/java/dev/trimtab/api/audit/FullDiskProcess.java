@@ -1,7 +1,7 @@
 package dev.trimtab.api.audit;
 
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+import static dev.trimtab.core.store.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -82,7 +82,7 @@ final class FullDiskProcess {
     }
 
     private static void commit(RaftConfigStore store) {
-        store.commit(List.of(proposal(LEAF_1, store.lastIndex(), new byte[700])));
+        store.commit(List.of(append(LEAF_1, store.lastIndex(), new byte[700])));
     }
 
     private static void fill(Path file) throws IOException {

@@ -1,15 +1,14 @@
 package dev.trimtab.api.gnmi;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
-import io.grpc.protobuf.StatusProto;
-import com.google.rpc.ErrorInfo;
 import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.path;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
 import static dev.trimtab.api.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.google.rpc.ErrorInfo;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.model.TargetId;
@@ -23,6 +22,7 @@ import dev.trimtab.proto.gnmi.ext.CommitSetRollbackDuration;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

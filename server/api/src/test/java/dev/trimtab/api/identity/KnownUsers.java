@@ -5,9 +5,9 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +67,7 @@ final class KnownUsers {
     }
 
     boolean commit(List<RecordChange> changes) {
-        return store.commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
+        return store.commit(List.of(Append.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
     }
 
     Principal verifyFrom(String address, String name, String password) {

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -63,7 +63,7 @@ final class StartedByThemselvesTest {
     }
 
     /** The store with another way to commit records. */
-    private ConfigStore store(UnaryOperator<List<Proposal>> commit) {
+    private ConfigStore store(UnaryOperator<List<Append>> commit) {
         return (ConfigStore) Proxy.newProxyInstance(
                 ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, method, arguments) -> {
                     looks.addAndGet(method.getName().equals("records") ? 1 : 0);
@@ -78,13 +78,13 @@ final class StartedByThemselvesTest {
     }
 
     @SuppressWarnings("unchecked") // the one parameter of commit
-    private static List<Proposal> batch(Object argument) {
-        return (List<Proposal>) argument;
+    private static List<Append> batch(Object argument) {
+        return (List<Append>) argument;
     }
 
-    private static boolean makesAnInstance(List<Proposal> batch) {
+    private static boolean makesAnInstance(List<Append> batch) {
         return batch.stream()
-                .flatMap(proposal -> proposal.records().stream())
+                .flatMap(append -> append.records().stream())
                 .anyMatch(change ->
                         change.key().startsWith("workflows/instance/") && change.base() == RecordChange.ABSENT);
     }
@@ -92,7 +92,7 @@ final class StartedByThemselvesTest {
     @Test
     void anInstanceThatTheStoreMakesAfterItsTimeIsCarriedOut() {
         define("simple", NOTE);
-        var late = new AtomicReference<List<Proposal>>(List.of());
+        var late = new AtomicReference<List<Append>>(List.of());
         ConfigStore slow = store(batch -> {
             if (makesAnInstance(batch) && late.get().isEmpty()) {
                 late.set(batch);
@@ -191,7 +191,7 @@ final class StartedByThemselvesTest {
         try (Workflows workflows = server.engine(store(UnaryOperator.identity()))) {
             workflows.start();
             var unreadable = RecordChange.create("workflows/instance/unreadable", new byte[] {1});
-            server.store.commit(List.of(Proposal.ofRecords(List.of(unreadable))));
+            server.store.commit(List.of(Append.ofRecords(List.of(unreadable))));
             int before = looks.get();
             await().until(() -> looks.get() > before + 2);
             long last = server.store.lastIndex();

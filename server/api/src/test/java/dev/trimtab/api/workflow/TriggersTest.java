@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.core.controller.Health;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -176,7 +176,7 @@ final class TriggersTest {
         return (ConfigStore) Proxy.newProxyInstance(
                 ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, method, arguments) -> {
                     if (method.getName().equals("commit")
-                            && ((Proposal) ((List<?>) arguments[0]).getFirst())
+                            && ((Append) ((List<?>) arguments[0]).getFirst())
                                     .records().stream()
                                             .anyMatch(change -> change.key().startsWith(keyPrefix))
                             && failures.getAndDecrement() > 0) {
@@ -193,7 +193,7 @@ final class TriggersTest {
                 "schedule: {on: {one: {with: {type: dev.trimtab.change, path: /traffic-class}}}}\ndo: [{a: {set: {n: 1}}}]");
         server.put(Configured.ACME, "/traffic-class[traffic-class-id=seen]", "{}");
         long position = server.store.lastIndex();
-        server.store.commit(List.of(Proposal.ofRecords(List.of(RecordChange.create(
+        server.store.commit(List.of(Append.ofRecords(List.of(RecordChange.create(
                 "workflows/position", Long.toString(position).getBytes(StandardCharsets.UTF_8))))));
         server.put(Configured.ACME, "/traffic-class[traffic-class-id=new]", "{}");
 

@@ -3,8 +3,8 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Base;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
@@ -28,7 +28,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 /**
  * What one command would make of the targets it names, not yet committed.
  *
- * @param id of its proposal
+ * @param id of its append
  * @param reads what it depends on and does not change: {@code system}, which says what targets there are and of which models, and
  *     targets that are already as the command wants them, and targets that it checked references against
  * @param needsSameSystem whether any change of {@code system} outdates it, such as a new target that may refer to what it deletes
@@ -131,10 +131,10 @@ public record Candidate(
         parts.values().forEach(part -> part.tree().stack(id, part));
     }
 
-    /** Whether it was built on what one of {@code proposals} would have made. */
-    public boolean buildsOnOneOf(Collection<UUID> proposals) {
+    /** Whether it was built on what one of {@code appends} would have made. */
+    public boolean buildsOnOneOf(Collection<UUID> appends) {
         return Stream.concat(parts.values().stream().map(Part::base), reads.values().stream())
-                .anyMatch(base -> proposals.contains(base.madeBy()));
+                .anyMatch(base -> appends.contains(base.madeBy()));
     }
 
     /** The same, where the targets have changed since it was built, but none of its own. */
@@ -147,9 +147,9 @@ public record Candidate(
         return new Candidate(id, pending, parts, others, needsSameSystem, models);
     }
 
-    public Proposal proposal(byte[] payload, List<RecordChange> records) {
+    public Append append(byte[] payload, List<RecordChange> records) {
         Map<TargetId, Base> bases = new HashMap<>();
         parts.forEach((target, part) -> bases.put(target, part.base()));
-        return new Proposal(id, bases, reads, payload, records);
+        return new Append(id, bases, reads, payload, records);
     }
 }

@@ -113,7 +113,7 @@ public final class CandidateBuilder {
         Map<TargetId, Base> reads = new HashMap<>(links.reads());
         reads.put(TargetId.SYSTEM, systemBase);
         return new Candidate(
-                trees.nextProposal(),
+                trees.nextAppend(),
                 pending,
                 parts,
                 reads,

@@ -36,7 +36,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /**
  * Checks the references between targets for one candidate, in both directions: what it refers to exists, and nothing refers to what it
- * removes. Every other target that it looks at becomes a read of the proposal, so the store refuses the proposal if that target has
+ * removes. Every other target that it looks at becomes a read of the append, so the store refuses the append if that target has
  * changed meanwhile.
  */
 final class LinkCheck {

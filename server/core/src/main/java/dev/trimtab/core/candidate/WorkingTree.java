@@ -138,9 +138,9 @@ public final class WorkingTree {
         return served.validator().follow(committed.indexes, candidate);
     }
 
-    /** Puts the candidate of {@code proposal} on top; the next modification builds on it. */
-    synchronized void stack(UUID proposal, Candidate.Part part) {
-        Base next = next(top.base, proposal);
+    /** Puts the candidate of {@code append} on top; the next modification builds on it. */
+    synchronized void stack(UUID append, Candidate.Part part) {
+        Base next = next(top.base, append);
         NormalizedNode root = part.tip().getRootNode().dataAfter();
         top = root != null && beginsNewTree(next)
                 ? ground(served.model().newTree(root), next, part.indexes())
@@ -176,13 +176,13 @@ public final class WorkingTree {
 
     /** Commits a candidate that was built on the committed state; what is stacked above it stays. */
     public synchronized TargetSnapshot commit(
-            UUID proposal,
+            UUID append,
             BaseSnapshot builtOn,
             DataTreeCandidateTip candidate,
             ConstraintIndexes after,
             long transaction,
             Instant time) {
-        Base next = next(committed.base, proposal);
+        Base next = next(committed.base, append);
         boolean isTop = top == committed || top.base.equals(next);
         if (!builtOn.base.equals(committed.base)) {
             throw new IllegalStateException(
@@ -198,8 +198,8 @@ public final class WorkingTree {
         return snapshot(transaction, time);
     }
 
-    private static Base next(Base base, UUID proposal) {
-        return new Base(base.revision().next(), proposal);
+    private static Base next(Base base, UUID append) {
+        return new Base(base.revision().next(), append);
     }
 
     /** The committed state. */

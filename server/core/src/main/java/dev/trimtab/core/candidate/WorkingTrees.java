@@ -24,7 +24,7 @@ public final class WorkingTrees {
     /** The targets that have no tree yet, each with the model that it waits for. */
     private final Map<TargetId, ModelDescription> loading = new ConcurrentHashMap<>();
 
-    private final AtomicLong proposals = new AtomicLong();
+    private final AtomicLong appends = new AtomicLong();
     private volatile long term;
 
     public Optional<WorkingTree> find(TargetId target) {
@@ -136,17 +136,17 @@ public final class WorkingTrees {
     }
 
     /**
-     * Begins to number proposals.
+     * Begins to number appends.
      *
      * @param number of the committer, which no other one has had
      */
-    public void numberProposals(long number) {
+    public void numberAppends(long number) {
         term = number;
     }
 
-    /** An id that no other proposal has. */
-    UUID nextProposal() {
-        return new UUID(term, proposals.incrementAndGet());
+    /** An id that no other append has. */
+    UUID nextAppend() {
+        return new UUID(term, appends.incrementAndGet());
     }
 
     public void unstack() {

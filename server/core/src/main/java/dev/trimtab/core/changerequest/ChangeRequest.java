@@ -1,9 +1,9 @@
 package dev.trimtab.core.changerequest;
 
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.changeset.SubmittedSets.Submitted;
 import dev.trimtab.core.changeset.ChangeSet;
+import dev.trimtab.core.changeset.SubmittedSets.Submitted;
+import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,9 +78,19 @@ public record ChangeRequest(
     /** A submitted change set is a request by itself, with the same id. */
     static ChangeRequest of(Submitted submitted) {
         ChangeSet set = submitted.set();
-        return new ChangeRequest(set.id(), submitted.author(), false, set.title(), set.created(), "", false,
-                set.targets().stream().map(TargetId::value).toList(), Collections.emptySortedMap(),
-                new Draft(set.id(), 0, false), List.of(), null);
+        return new ChangeRequest(
+                set.id(),
+                submitted.author(),
+                false,
+                set.title(),
+                set.created(),
+                "",
+                false,
+                set.targets().stream().map(TargetId::value).toList(),
+                Collections.emptySortedMap(),
+                new Draft(set.id(), 0, false),
+                List.of(),
+                null);
     }
 
     /** Whether one of its author's reviewers commits it in their own name. Otherwise its author does, once it is approved. */

@@ -1,53 +1,31 @@
 package dev.trimtab.core.changerequest;
 
-import com.google.common.base.Suppliers;
-import dev.trimtab.core.admission.Verdict;
-import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changerequest.ChangeRequest.Decision;
 import dev.trimtab.core.changerequest.ChangeRequest.Draft;
 import dev.trimtab.core.changerequest.ChangeRequest.Status;
 import dev.trimtab.core.changerequest.RequestStore.Stored;
-import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.changeset.ChangeSets;
-import dev.trimtab.core.changeset.ConflictsException;
-import dev.trimtab.core.changeset.Review;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.VisibleChanges;
-import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The changes that wait for reviewers, and what reviewers do with them. Thread-safe. See ADRs 79 and 88. */
 public final class ChangeRequests {
@@ -85,8 +63,11 @@ public final class ChangeRequests {
         this.requests = new RequestStore(services, author -> reviewers.of(author));
         this.access = new RequestAccess(services.authorizer(), requests, author -> reviewers.of(author));
         this.filing = new Filing(services, requests);
-        services.changeSets().submitted().share((principal, set) ->
-                access.view(principal, requests.stored(set)).filter(View::mayDecide).isPresent());
+        services.changeSets()
+                .submitted()
+                .share((principal, set) -> access.view(principal, requests.stored(set))
+                        .filter(View::mayDecide)
+                        .isPresent());
     }
 
     /** For the one feature whose authors have reviewers. */
@@ -199,7 +180,11 @@ public final class ChangeRequests {
                     "request " + request.id() + " is " + view.status().word());
         }
         if (!view.mayDecide()) {
-            String why = request.reviewerCommits() ? "is none of its reviewers" : RequestAccess.isPerson(principal) ? "is in none of its approver groups" : "is not signed in as a person";
+            String why = request.reviewerCommits()
+                    ? "is none of its reviewers"
+                    : RequestAccess.isPerson(principal)
+                            ? "is in none of its approver groups"
+                            : "is not signed in as a person";
             throw new Failure.Denied("somebody else has to decide on request " + request.id() + ": "
                             + principal.subject() + " " + (request.madeBy(principal) ? "has made it" : why))
                     .asException();

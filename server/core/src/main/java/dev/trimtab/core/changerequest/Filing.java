@@ -1,61 +1,37 @@
 package dev.trimtab.core.changerequest;
 
-import java.util.Collections;
-import com.google.common.base.Suppliers;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.changerequest.ChangeRequest.Decision;
 import dev.trimtab.core.changerequest.ChangeRequest.Draft;
 import dev.trimtab.core.changerequest.ChangeRequest.Status;
+import dev.trimtab.core.changerequest.ChangeRequests.Services;
+import dev.trimtab.core.changerequest.ChangeRequests.View;
 import dev.trimtab.core.changerequest.RequestStore.Stored;
-import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.changeset.ConflictsException;
 import dev.trimtab.core.changeset.Review;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.VisibleChanges;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
-import dev.trimtab.core.target.Models;
-import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.TransactionService;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.schema.Annotations;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.TargetId;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.SubmittedSets;
 import dev.trimtab.core.changeset.SubmittedSets.Submitted;
-import dev.trimtab.core.changerequest.ChangeRequests.View;
-import dev.trimtab.core.changerequest.ChangeRequests.Services;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import dev.trimtab.engine.tree.Edit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes change requests, and lets an approved change pass. Thread-safe. */
 public final class Filing {
@@ -68,7 +44,8 @@ public final class Filing {
     }
 
     /** Lets a change pass with an approval of exactly its difference, which it uses up; diverts any other. A dry run uses none. */
-    public Verdict admit(Write write, Difference difference, SortedMap<String, Set<String>> rules, List<TargetId> targets) {
+    public Verdict admit(
+            Write write, Difference difference, SortedMap<String, Set<String>> rules, List<TargetId> targets) {
         var needed = new Referral(this, difference, rules, targets, List.of());
         Command command = write.command();
         String digest = needed.difference().digest();
@@ -90,7 +67,8 @@ public final class Filing {
      */
     public Verdict refer(Write write, List<Operation> operations) {
         Difference difference = Difference.of(write, services.authorizer());
-        return new Verdict.Divert(new Referral(this, difference, Collections.emptySortedMap(), List.copyOf(difference.targets()), operations));
+        return new Verdict.Divert(new Referral(
+                this, difference, Collections.emptySortedMap(), List.copyOf(difference.targets()), operations));
     }
 
     /** It replaces the author's earlier ones for the same leaves and targets; an equal one stays as it is. Returns its id. */
@@ -139,8 +117,7 @@ public final class Filing {
         Principal author = command.principal();
         ChangeSets sets = services.changeSets();
         String comment = command.comment();
-        String id = sets.create(author, ChangeSet.titleOf(comment))
-                .id();
+        String id = sets.create(author, ChangeSet.titleOf(comment)).id();
         boolean isUsed = false;
         try {
             sets.add(
@@ -172,7 +149,8 @@ public final class Filing {
             throw new ConflictsException(review.conflicts());
         }
         Referral needed = examine(author, review.set().operations())
-                .orElseThrow(() -> ChangeRequests.precondition("no rule is about change set " + changeSet + "; it can be committed"));
+                .orElseThrow(() -> ChangeRequests.precondition(
+                        "no rule is about change set " + changeSet + "; it can be committed"));
         Stored stored = file(
                 author,
                 comment.isEmpty() ? review.set().title() : comment,
@@ -280,8 +258,8 @@ public final class Filing {
     }
 
     private static FailureException refusal(Referral needed, String state, String request, Duration retryAfter) {
-        return new Failure.ApprovalRequired(Referral.needs(needed.rules()) + "; " + state, needed.targets(), request, retryAfter)
+        return new Failure.ApprovalRequired(
+                        Referral.needs(needed.rules()) + "; " + state, needed.targets(), request, retryAfter)
                 .asException();
     }
-
 }

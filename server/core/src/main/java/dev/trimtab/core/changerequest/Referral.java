@@ -1,20 +1,20 @@
 package dev.trimtab.core.changerequest;
 
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.Map;
-import java.time.Duration;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,14 +25,19 @@ import java.util.stream.Stream;
  * @param operations what a reviewer commits; none if the author does
  */
 public record Referral(
-        Filing filing, Difference difference, SortedMap<String, Set<String>> rules, List<TargetId> targets, List<Operation> operations)
+        Filing filing,
+        Difference difference,
+        SortedMap<String, Set<String>> rules,
+        List<TargetId> targets,
+        List<Operation> operations)
         implements Diversion {
     /** The one that asks for an approval, among the objections to a dry run. */
     public static Optional<Referral> among(List<Objection> objections) {
         return objections.stream()
                 .flatMap(one -> Stream.ofNullable(
                         one instanceof Objection.Diverted(var _, Referral referral) ? referral : null))
-.filter(referral -> !referral.rules().isEmpty()).findFirst();
+                .filter(referral -> !referral.rules().isEmpty())
+                .findFirst();
     }
 
     @Override
@@ -42,7 +47,9 @@ public record Referral(
 
     @Override
     public FailureException carryOut(Command command) {
-        return rules.isEmpty() ? new Failure.Proposed(command.principal().subject(), filing.submit(command, operations)).asException() : filing.refusal(command, this, false);
+        return rules.isEmpty()
+                ? new Failure.Proposed(command.principal().subject(), filing.submit(command, operations)).asException()
+                : filing.refusal(command, this, false);
     }
 
     /** What the author of a request is told in place of the change's result. */
@@ -66,5 +73,4 @@ public record Referral(
                         ? ""
                         : ", and 'trimtab approvals commit " + request.id() + "' makes it once it is approved");
     }
-
 }

@@ -1,60 +1,22 @@
 package dev.trimtab.core.changerequest;
 
 import com.google.common.base.Suppliers;
-import dev.trimtab.core.admission.Verdict;
-import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.changerequest.ChangeRequest.Decision;
-import dev.trimtab.core.changerequest.ChangeRequest.Draft;
-import dev.trimtab.core.changerequest.ChangeRequest.Status;
-import dev.trimtab.core.changerequest.RequestStore.Stored;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.changeset.ChangeSets;
-import dev.trimtab.core.changeset.ConflictsException;
-import dev.trimtab.core.changeset.Review;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.VisibleChanges;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.StoredRecord;
-import dev.trimtab.core.target.Models;
-import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.TransactionService;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.core.changerequest.ChangeRequest.Status;
+import dev.trimtab.core.changerequest.ChangeRequests.View;
+import dev.trimtab.core.changerequest.RequestStore.Stored;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.core.changeset.ChangeSet;
-import dev.trimtab.core.changeset.SubmittedSets;
-import dev.trimtab.core.changeset.SubmittedSets.Submitted;
-import dev.trimtab.core.changerequest.ChangeRequests.View;
-import dev.trimtab.core.changerequest.ChangeRequests.Services;
-import java.util.SortedMap;
-import dev.trimtab.engine.tree.Edit;
 
 /** Who sees a change request, and who decides on it. It is seen by its author, and by whoever may read all of its difference. */
 record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequests.Reviewers reviewers) {
@@ -72,9 +34,15 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
             return Optional.empty();
         }
         boolean isReviewer = request.reviewerCommits()
-                ? reviewers.of(request.author()).filter(all -> all.test(principal)).isPresent()
+                ? reviewers
+                        .of(request.author())
+                        .filter(all -> all.test(principal))
+                        .isPresent()
                 : isPerson(principal) && !groups(principal, request).isEmpty();
-        boolean standsIn = !request.reviewerCommits() && isPerson(principal) && !request.isByPerson() && mayDoAll(principal, Action.WRITE, stored);
+        boolean standsIn = !request.reviewerCommits()
+                && isPerson(principal)
+                && !request.isByPerson()
+                && mayDoAll(principal, Action.WRITE, stored);
         return Optional.of(new View(
                 request,
                 stored.status(),

@@ -1,23 +1,10 @@
 package dev.trimtab.core.changerequest;
 
-import dev.trimtab.core.store.Codec;
-import dev.trimtab.core.store.Table;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.command.BlockedException;
-import dev.trimtab.core.command.Check;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.changeset.SubmittedSets.Submitted;
-import dev.trimtab.core.changeset.ChangeSet;
-import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toList;
-import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.groupingBy;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import dev.trimtab.model.Value;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -25,22 +12,33 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import dev.trimtab.core.changerequest.ChangeRequest.Status;
+import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.changeset.SubmittedSets.Submitted;
+import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
+import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -50,6 +48,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The requests in the store, and their bounds. One for an approval has two records: a small one that the check reads, and one with its difference. One that a reviewer commits is the record of its change set. Thread-safe. */
 final class RequestStore {
@@ -58,16 +58,20 @@ final class RequestStore {
     static final int BYTES_MAX = 1_000_000;
     static final int BYTES_TOGETHER_MAX = 16_000_000;
     private static final Duration KEPT = Duration.ofDays(30);
-    private static final Comparator<Stored> NEWEST_FIRST = Comparator.comparing((Stored one) -> one.request().created()).reversed();
-    private static final Codec<ChangeRequest> CODEC = Codec.json(new ObjectMapper()
-            .registerModule(new SimpleModule()
-                    .addSerializer(Instant.class, ToStringSerializer.instance)
-                    .addDeserializer(Instant.class, new JsonDeserializer<>() {
-                        @Override
-                        public Instant deserialize(JsonParser in, DeserializationContext context) throws IOException {
-                            return Instant.parse(in.getText());
-                        }
-                    })), ChangeRequest.class);
+    private static final Comparator<Stored> NEWEST_FIRST =
+            Comparator.comparing((Stored one) -> one.request().created()).reversed();
+    private static final Codec<ChangeRequest> CODEC = Codec.json(
+            new ObjectMapper()
+                    .registerModule(new SimpleModule()
+                            .addSerializer(Instant.class, ToStringSerializer.instance)
+                            .addDeserializer(Instant.class, new JsonDeserializer<>() {
+                                @Override
+                                public Instant deserialize(JsonParser in, DeserializationContext context)
+                                        throws IOException {
+                                    return Instant.parse(in.getText());
+                                }
+                            })),
+            ChangeRequest.class);
 
     private final RecordStore store;
     private final Table<ChangeRequest> requests;
@@ -78,7 +82,11 @@ final class RequestStore {
     private final ChangeRequests.Reviewers reviewers;
 
     /** @param set null unless a reviewer commits it */
-    record Stored(StoredRecord record, ChangeRequest request, Status status, @Nullable ChangeSet set) {
+    record Stored(
+            StoredRecord record,
+            ChangeRequest request,
+            Status status,
+            @Nullable ChangeSet set) {
         RecordChange replacedBy(ChangeRequest next) {
             return RecordChange.replace(record, CODEC.encode().apply(next));
         }
@@ -86,8 +94,8 @@ final class RequestStore {
 
     RequestStore(ChangeRequests.Services services, ChangeRequests.Reviewers reviewers) {
         this.store = services.store();
-this.requests = new Table<>(store, "approvals/requests/", CODEC);
-this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
+        this.requests = new Table<>(store, "approvals/requests/", CODEC);
+        this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
         this.changeSets = services.changeSets();
         this.clock = services.clock();
         this.targets = services.targets();
@@ -96,7 +104,9 @@ this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
 
     /** The newest first. */
     List<Stored> all() {
-        return Stream.concat(ofApproval().stream(), changeSets.submitted().all().stream().map(this::stored))
+        return Stream.concat(
+                        ofApproval().stream(),
+                        changeSets.submitted().all().stream().map(this::stored))
                 .sorted(NEWEST_FIRST)
                 .toList();
     }
@@ -107,7 +117,9 @@ this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
     }
 
     Optional<Stored> find(String id) {
-        return requests.find(id).map(this::stored).or(() -> changeSets.submitted().find(id).map(this::stored));
+        return requests.find(id)
+                .map(this::stored)
+                .or(() -> changeSets.submitted().find(id).map(this::stored));
     }
 
     Stored stored(Submitted one) {
@@ -123,15 +135,22 @@ this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
         }
         return changes(stored.request()).entrySet().stream()
                 .filter(one -> one.getValue().migrated().isEmpty())
-                .collect(toMap(Map.Entry::getKey, one -> one.getValue().edits().stream().map(Edit::path).toList()));
+                .collect(toMap(
+                        Map.Entry::getKey,
+                        one -> one.getValue().edits().stream().map(Edit::path).toList()));
     }
 
     /** Empty if the request has just been removed. */
     Map<TargetId, TargetChange> changes(ChangeRequest request) {
         if (request.reviewerCommits()) {
-            return changeSets.submitted().find(request.id()).map(one -> changes(one.set())).orElse(Map.of());
+            return changeSets
+                    .submitted()
+                    .find(request.id())
+                    .map(one -> changes(one.set()))
+                    .orElse(Map.of());
         }
-        return differences.get(request.id())
+        return differences
+                .get(request.id())
                 .map(bytes -> {
                     Map<TargetId, Revision> revisions = new HashMap<>();
                     request.targets().forEach(target -> revisions.put(new TargetId(target), Revision.NONE));
@@ -149,7 +168,9 @@ this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
                     .filter(change -> change.operation().target().equals(target))
                     .flatMap(change -> edit(change.operation(), change.before()))
                     .toList();
-            targets.find(target).ifPresent(view -> changes.put(target, new TargetChange(view.snapshot().model().id(), Revision.NONE, edits)));
+            targets.find(target)
+                    .ifPresent(view -> changes.put(
+                            target, new TargetChange(view.snapshot().model().id(), Revision.NONE, edits)));
         }
         return changes;
     }
@@ -196,9 +217,8 @@ this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
         byte[] difference = TransactionCodec.encode(
                 new Transaction(0, request.created(), request.author(), "", IdempotencyKey.NONE, changes));
         makeRoom(request.author(), difference.length);
-        if (!store.change(List.of(
-                requests.creation(request.id(), request),
-                differences.creation(request.id(), difference)))) {
+        if (!store.change(
+                List.of(requests.creation(request.id(), request), differences.creation(request.id(), difference)))) {
             throw new IllegalStateException("there is a request " + request.id() + " already");
         }
     }
@@ -215,8 +235,8 @@ this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
                                 one.status().isOpen() && one.request().author().equals(author))
                         .count()
                 >= OPEN_OF_ONE_AUTHOR_MAX) {
-            throw full(author + " has " + OPEN_OF_ONE_AUTHOR_MAX
-                    + " open change requests; commit or withdraw one first");
+            throw full(
+                    author + " has " + OPEN_OF_ONE_AUTHOR_MAX + " open change requests; commit or withdraw one first");
         }
         for (Stored oldest : all.reversed()) {
             boolean isOld = oldest.request().created().plus(KEPT).isBefore(clock.instant());
@@ -234,7 +254,10 @@ this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
     }
 
     private boolean hasRoomFor(int bytes) {
-        List<StoredRecord> all = Stream.concat(differences.rows().stream().map(Table.Row::record), changeSets.submitted().all().stream().map(Submitted::record)).toList();
+        List<StoredRecord> all = Stream.concat(
+                        differences.rows().stream().map(Table.Row::record),
+                        changeSets.submitted().all().stream().map(Submitted::record))
+                .toList();
         return all.size() < COUNT_MAX
                 && all.stream().mapToLong(record -> record.value().length).sum() + bytes <= BYTES_TOGETHER_MAX;
     }

@@ -1,15 +1,15 @@
 package dev.trimtab.core.changeset;
 
-import java.util.HexFormat;
-import java.security.SecureRandom;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

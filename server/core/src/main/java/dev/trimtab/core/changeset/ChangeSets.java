@@ -6,38 +6,30 @@ import dev.trimtab.core.changeset.Drafts.Draft;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
-import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +98,7 @@ public final class ChangeSets {
 
     private Optional<Draft> draftIfAny(Principal owner, String id) {
         return drafts.find(owner.subject(), id, clock.instant())
-.or(() -> submitted.openTo(owner, id))
+                .or(() -> submitted.openTo(owner, id))
                 .map(draft -> reviews.seen(owner, draft));
     }
 
@@ -173,7 +165,8 @@ public final class ChangeSets {
         for (int i = 0; i < ATTEMPTS; i++) {
             Draft draft = draft(owner, id);
             if (!draft.record().key().startsWith(Drafts.prefix(owner.subject()))) {
-                throw new Failure.FailedPrecondition("change set " + id + " is submitted for review; commit or discard it")
+                throw new Failure.FailedPrecondition(
+                                "change set " + id + " is submitted for review; commit or discard it")
                         .asException();
             }
             ChangeSet next = change.apply(draft.set()).editedAt(clock.instant());

@@ -1,26 +1,24 @@
 package dev.trimtab.core.changeset;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.Codec;
-import dev.trimtab.core.store.Table.Row;
-import dev.trimtab.core.store.Table;
-import java.net.URLDecoder;
 import com.google.common.base.Suppliers;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.store.Table;
+import dev.trimtab.core.store.Table.Row;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The change sets in the store, each below the name of its owner. Thread-safe. */
 final class Drafts {
@@ -31,7 +29,10 @@ final class Drafts {
 
     Drafts(RecordStore store) {
         this.store = store;
-        this.sets = new Table<>(store, KEYS, new Codec<>(ChangeSetCodec::encode, (key, bytes) -> ChangeSetCodec.decode(id(key), bytes)));
+        this.sets = new Table<>(
+                store,
+                KEYS,
+                new Codec<>(ChangeSetCodec::encode, (key, bytes) -> ChangeSetCodec.decode(id(key), bytes)));
     }
 
     /**
@@ -92,7 +93,9 @@ final class Drafts {
     }
 
     private static boolean isAlive(Row<ChangeSet> row, Instant now) {
-        return ChangeSetCodec.edited(row.record().value()).plus(ChangeSet.LIFETIME).isAfter(now);
+        return ChangeSetCodec.edited(row.record().value())
+                .plus(ChangeSet.LIFETIME)
+                .isAfter(now);
     }
 
     private static String id(String key) {

@@ -1,48 +1,15 @@
 package dev.trimtab.core.changeset;
 
-import java.util.stream.Stream;
-import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.Drafts.Draft;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.Mistake;
-import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.command.Preview;
-import dev.trimtab.core.command.RecordChangedException;
-import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.transaction.TransactionService;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** Change sets that their authors have handed over for review. Nobody can edit them. Thread-safe. */
 public final class SubmittedSets {

@@ -12,7 +12,7 @@ import java.util.UUID;
  * What a server knows of the log after one transaction, but for the configurations themselves.
  *
  * @param transaction the last one that is in it
- * @param id of that transaction's proposal: it tells whether the checkpoint belongs to a log
+ * @param id of that transaction's append: it tells whether the checkpoint belongs to a log
  * @param held revisions of which the backends may hold something, when it was made
  * @param earlier the configurations of those that are older than the target's own; one may be missing because nobody needs it
  * @param removed where the revisions of targets that are gone go on

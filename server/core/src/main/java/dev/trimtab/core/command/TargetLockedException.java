@@ -1,7 +1,6 @@
 package dev.trimtab.core.command;
 
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 
 /** Refuses a command because one of its targets waits for a commit to be confirmed. The same command may pass later. */

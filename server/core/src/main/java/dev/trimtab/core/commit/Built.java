@@ -7,9 +7,9 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -82,8 +82,8 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
                         cause instanceof FailureException ? cause : new Failure.Internal(cause).asException());
     }
 
-    Proposal proposal() {
-        return candidate.proposal(payload, records);
+    Append append() {
+        return candidate.append(payload, records);
     }
 
     /** The same, where other targets than its own have come, gone or changed since. */

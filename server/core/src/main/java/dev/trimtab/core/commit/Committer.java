@@ -101,12 +101,12 @@ public final class Committer {
     }
 
     /**
-     * Tells its proposals from those of every other committer; called before the first commit.
+     * Tells its appends from those of every other committer; called before the first commit.
      *
      * @param term a number that no other committer has had, on any server
      */
     public void begin(long term) {
-        trees.numberProposals(term);
+        trees.numberAppends(term);
     }
 
     /** What every command has to pass; for any thread, which may add to it. */

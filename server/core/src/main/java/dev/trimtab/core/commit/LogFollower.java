@@ -222,19 +222,19 @@ final class LogFollower {
         late.showLoaded();
     }
 
-    private void replay(Transaction transaction, UUID proposal) {
+    private void replay(Transaction transaction, UUID append) {
         var changes = new TreeMap<TargetId, TargetChange>(SYSTEM_FIRST);
         changes.putAll(transaction.targets());
         changes.forEach((target, change) -> {
             if (late.waits(target, change.model(), transaction)) {
                 late.add(
                         target,
-                        new Base(change.revision(), proposal),
-                        tree -> replay(tree, change, transaction, proposal).snapshot());
+                        new Base(change.revision(), append),
+                        tree -> replay(tree, change, transaction, append).snapshot());
                 return;
             }
             WorkingTree tree = tree(target, change);
-            Replayed replayed = replay(tree, change, transaction, proposal);
+            Replayed replayed = replay(tree, change, transaction, append);
             publisher.show(tree, replayed.snapshot(), change.edits(), replayed.octets());
             if (target.equals(TargetId.SYSTEM)) {
                 models.follow(change.edits(), publisher.systemRoot());
@@ -257,7 +257,7 @@ final class LogFollower {
     /** @param octets what the tree does not share with the one before it */
     private record Replayed(TargetSnapshot snapshot, long octets) {}
 
-    private static Replayed replay(WorkingTree tree, TargetChange change, Transaction transaction, UUID proposal) {
+    private static Replayed replay(WorkingTree tree, TargetChange change, Transaction transaction, UUID append) {
         WorkingTree.BaseSnapshot ground = tree.committed();
         DataTreeModification modification = ground.modify();
         TreeEdits.apply(modification, tree.served().model(), change.edits());
@@ -265,7 +265,7 @@ final class LogFollower {
         try {
             DataTreeCandidateTip tip = ground.prepare(modification);
             TargetSnapshot snapshot =
-                    tree.commit(proposal, ground, tip, tree.follow(tip), transaction.index(), transaction.time());
+                    tree.commit(append, ground, tip, tree.follow(tip), transaction.index(), transaction.time());
             return new Replayed(snapshot, TreeFootprint.octets(tip));
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             throw new IllegalStateException(

@@ -96,7 +96,7 @@ final class LogWriter {
     /** Begins to write a large candidate, which the store takes in parts while batches go on. */
     void writeLarge(Built built, Runnable onSettled) {
         log.expect(List.of(built));
-        var outcomes = begin(() -> store.commit(List.of(built.proposal())), background);
+        var outcomes = begin(() -> store.commit(List.of(built.append())), background);
         var _ = outcomes.whenComplete((_, _) -> queue.wakeUp());
         large.add(new Large(new Batch(List.of(built), List.of(), outcomes), onSettled));
     }
@@ -173,7 +173,7 @@ final class LogWriter {
     private List<CommitOutcome> commit(List<Built> batch) {
         long began = System.nanoTime();
         List<CommitOutcome> outcomes =
-                store.commit(batch.stream().map(Built::proposal).toList());
+                store.commit(batch.stream().map(Built::append).toList());
         writing += (System.nanoTime() - began - writing) / NEWEST;
         return outcomes;
     }
@@ -265,7 +265,7 @@ final class LogWriter {
         return outcomes.stream().allMatch(CommitOutcome.Committed.class::isInstance);
     }
 
-    /** Whether the proposals are too large together, and perhaps not each. */
+    /** Whether the appends are too large together, and perhaps not each. */
     private static boolean isTooMuch(@Nullable Throwable refusal) {
         return refusal instanceof FailureException e
                 && (e.failure() instanceof Failure.Malformed || e.failure() instanceof Failure.Throttled);

@@ -4,13 +4,13 @@ import dev.trimtab.model.Revision;
 import java.util.UUID;
 
 /**
- * The state of one target that a proposal was built on.
+ * The state of one target that an append was built on.
  *
- * <p>The revision alone does not name it. Two proposals may both want to make revision 7: one of them is refused, and what was built on
+ * <p>The revision alone does not name it. Two appends may both want to make revision 7: one of them is refused, and what was built on
  * the refused one must not be committed on top of the other.
  *
- * @param madeBy {@link Proposal#id} of the proposal that made the revision; {@link #UNKNOWN} for revision 0, and for entries of the log
- *     that were written before proposals had an id
+ * @param madeBy {@link Append#id} of the append that made the revision; {@link #UNKNOWN} for revision 0, and for entries of the log
+ *     that were written before appends had an id
  */
 public record Base(Revision revision, UUID madeBy) {
     public static final UUID UNKNOWN = new UUID(0, 0);

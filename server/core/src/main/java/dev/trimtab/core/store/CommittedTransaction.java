@@ -11,7 +11,7 @@ import java.util.UUID;
  * A transaction as the log holds it.
  *
  * @param index its place in the log, from 1
- * @param id of its proposal; {@link Base#UNKNOWN} where the log does not have it
+ * @param id of its append; {@link Base#UNKNOWN} where the log does not have it
  * @param revisions the targets it changed, each with its new revision
  * @param payload as proposed; not to be modified by anybody
  */

@@ -11,7 +11,7 @@ import java.util.List;
 public interface ConfigStore extends TransactionLog, ResultStore, RecordStore, LeaseStore, AutoCloseable {
     @Override
     default boolean change(List<RecordChange> changes) {
-        return commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
+        return commit(List.of(Append.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
     }
 
     @Override

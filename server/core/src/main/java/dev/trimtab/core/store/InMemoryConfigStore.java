@@ -18,7 +18,7 @@ final class InMemoryConfigStore implements ConfigStore {
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
 
     @Override
-    public List<CommitOutcome> commit(List<Proposal> batch) {
+    public List<CommitOutcome> commit(List<Append> batch) {
         List<CommitOutcome> outcomes;
         synchronized (state) {
             state.checkRecords(batch);

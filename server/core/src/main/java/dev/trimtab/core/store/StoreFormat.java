@@ -64,16 +64,16 @@ public final class StoreFormat {
         return values;
     }
 
-    public static void writeProposal(Proposal proposal, DataOutput out) throws IOException {
-        writeId(proposal.id(), out);
-        writeBases(proposal.bases(), out);
-        writeBases(proposal.reads(), out);
-        writeBytes(proposal.payload(), out);
-        writeList(proposal.records(), out, StoreFormat::writeChange);
+    public static void writeAppend(Append append, DataOutput out) throws IOException {
+        writeId(append.id(), out);
+        writeBases(append.bases(), out);
+        writeBases(append.reads(), out);
+        writeBytes(append.payload(), out);
+        writeList(append.records(), out, StoreFormat::writeChange);
     }
 
-    public static Proposal readProposal(DataInput in) throws IOException {
-        return new Proposal(
+    public static Append readAppend(DataInput in) throws IOException {
+        return new Append(
                 readId(in), readBases(in), readBases(in), readBytes(in), readList(in, StoreFormat::readChange));
     }
 

@@ -35,23 +35,23 @@ public final class StoreState {
         this.log = log;
     }
 
-    /** Refuses proposals whose records are too large or too many, before they are in the log. */
-    public void checkRecords(List<Proposal> batch) {
+    /** Refuses appends whose records are too large or too many, before they are in the log. */
+    public void checkRecords(List<Append> batch) {
         records.checkBounds(
-                batch.stream().flatMap(proposal -> proposal.records().stream()).toList());
+                batch.stream().flatMap(append -> append.records().stream()).toList());
     }
 
-    /** Commits one proposal, or tells the first of its targets or records that is not as the proposal was built on. */
-    public CommitOutcome commit(Proposal proposal) {
-        return conflict(proposal.bases())
-                .or(() -> conflict(proposal.reads()))
-                .or(() -> records.conflict(proposal.records()))
-                .orElseGet(() -> make(proposal));
+    /** Commits one append, or tells the first of its targets or records that is not as the append was built on. */
+    public CommitOutcome commit(Append append) {
+        return conflict(append.bases())
+                .or(() -> conflict(append.reads()))
+                .or(() -> records.conflict(append.records()))
+                .orElseGet(() -> make(append));
     }
 
-    private CommitOutcome make(Proposal proposal) {
-        records.change(proposal.records());
-        return proposal.bases().isEmpty() ? new CommitOutcome.Committed(0) : append(proposal);
+    private CommitOutcome make(Append append) {
+        records.change(append.records());
+        return append.bases().isEmpty() ? new CommitOutcome.Committed(0) : append(append);
     }
 
     private Optional<CommitOutcome> conflict(Map<TargetId, Base> builtOn) {
@@ -64,14 +64,14 @@ public final class StoreState {
         return Optional.empty();
     }
 
-    private CommitOutcome append(Proposal proposal) {
+    private CommitOutcome append(Append append) {
         Map<TargetId, Revision> revisions = new TreeMap<>();
-        proposal.bases().forEach((target, base) -> {
+        append.bases().forEach((target, base) -> {
             Revision next = base.revision().next();
             revisions.put(target, next);
-            present.put(target, new Base(next, proposal.id()));
+            present.put(target, new Base(next, append.id()));
         });
-        append(new CommittedTransaction(lastIndex + 1, proposal.id(), revisions, proposal.payload()));
+        append(new CommittedTransaction(lastIndex + 1, append.id(), revisions, append.payload()));
         return new CommitOutcome.Committed(lastIndex);
     }
 

@@ -9,18 +9,18 @@ public interface TransactionLog {
     /**
      * Commits a batch as one entry of the log, with one fsync, in order.
      *
-     * <p>Each proposal is judged on top of the ones before it: the ones whose targets are as they were built on get the next indexes
-     * without a gap, the others answer {@link CommitOutcome.Conflict} and change nothing. What was built on a refused proposal is
-     * refused too, in this batch and in every later one. Records are judged and changed with their proposal; one that is not as the
-     * proposal wants it answers {@link CommitOutcome.RecordConflict}.
+     * <p>Each append is judged on top of the ones before it: the ones whose targets are as they were built on get the next indexes
+     * without a gap, the others answer {@link CommitOutcome.Conflict} and change nothing. What was built on a refused append is
+     * refused too, in this batch and in every later one. Records are judged and changed with their append; one that is not as the
+     * append wants it answers {@link CommitOutcome.RecordConflict}.
      *
-     * @param batch not empty; a proposal's payload may have any size up to the store's documented maximum
-     * @return one outcome a proposal, in the same order; when it returns, every committed one is durable
+     * @param batch not empty; an append's payload may have any size up to the store's documented maximum
+     * @return one outcome an append, in the same order; when it returns, every committed one is durable
      * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} (nothing was proposed), {@code
      *     OutcomeUnknown} (proposed, the answer was lost), {@code Malformed} (a payload or a record is too large) or {@code Throttled}
      *     (no room for more records)
      */
-    List<CommitOutcome> commit(List<Proposal> batch);
+    List<CommitOutcome> commit(List<Append> batch);
 
     /** Index of the newest committed transaction; 0 when there is none. Indexes begin at 1 and have no gap. */
     long lastIndex();

@@ -36,15 +36,15 @@ public interface ConfigStoreContract {
     ConfigStore store();
 
     /** A change of one target, on top of the one that this method gives for the revision before. */
-    static Proposal proposal(TargetId target, long base, String payload) {
-        return proposal(target, base, payload.getBytes(UTF_8));
+    static Append append(TargetId target, long base, String payload) {
+        return append(target, base, payload.getBytes(UTF_8));
     }
 
-    static Proposal proposal(TargetId target, long base, byte[] payload) {
-        return new Proposal(id(target, base + 1), Map.of(target, base(target, base)), Map.of(), payload);
+    static Append append(TargetId target, long base, byte[] payload) {
+        return new Append(id(target, base + 1), Map.of(target, base(target, base)), Map.of(), payload);
     }
 
-    /** As {@link #proposal} makes {@code revision}. */
+    /** As {@link #append} makes {@code revision}. */
     static Base base(TargetId target, long revision) {
         return revision == 0 ? Base.NONE : new Base(new Revision(revision), id(target, revision));
     }
@@ -54,14 +54,14 @@ public interface ConfigStoreContract {
     }
 
     /** Another change of the same target for the same revision. */
-    static Proposal rival(TargetId target, Base base, String payload) {
-        return new Proposal(UUID.randomUUID(), Map.of(target, base), Map.of(), payload.getBytes(UTF_8));
+    static Append rival(TargetId target, Base base, String payload) {
+        return new Append(UUID.randomUUID(), Map.of(target, base), Map.of(), payload.getBytes(UTF_8));
     }
 
-    /** What {@code proposal} makes of {@code target}, should it be committed. */
-    static Base after(Proposal proposal, TargetId target) {
-        Base before = Objects.requireNonNull(proposal.bases().get(target));
-        return new Base(before.revision().next(), proposal.id());
+    /** What {@code append} makes of {@code target}, should it be committed. */
+    static Base after(Append append, TargetId target) {
+        Base before = Objects.requireNonNull(append.bases().get(target));
+        return new Base(before.revision().next(), append.id());
     }
 
     static String text(CommittedTransaction transaction) {
@@ -78,8 +78,8 @@ public interface ConfigStoreContract {
 
     @Test
     default void commitsGetIndexesFromOneWithoutGapAndAreReadInOrder() {
-        var outcomes = store().commit(List.of(proposal(LEAF_1, 0, "a"), proposal(LEAF_1, 1, "b")));
-        store().commit(List.of(proposal(LEAF_2, 0, "c")));
+        var outcomes = store().commit(List.of(append(LEAF_1, 0, "a"), append(LEAF_1, 1, "b")));
+        store().commit(List.of(append(LEAF_2, 0, "c")));
 
         assertThat(outcomes).containsExactly(new CommitOutcome.Committed(1), new CommitOutcome.Committed(2));
         assertThat(store().lastIndex()).isEqualTo(3);
@@ -90,11 +90,11 @@ public interface ConfigStoreContract {
     }
 
     @Test
-    default void proposalOnAnOldRevisionAnswersConflictAndTheOthersOfItsBatchCommit() {
-        store().commit(List.of(proposal(LEAF_1, 0, "first")));
+    default void appendOnAnOldRevisionAnswersConflictAndTheOthersOfItsBatchCommit() {
+        store().commit(List.of(append(LEAF_1, 0, "first")));
 
         var outcomes = store().commit(List.of(
-                rival(LEAF_1, Base.NONE, "late"), proposal(LEAF_2, 0, "other"), proposal(LEAF_1, 1, "next")));
+                rival(LEAF_1, Base.NONE, "late"), append(LEAF_2, 0, "other"), append(LEAF_1, 1, "next")));
 
         assertThat(outcomes)
                 .containsExactly(
@@ -105,11 +105,11 @@ public interface ConfigStoreContract {
     }
 
     @Test
-    default void whatWasBuiltOnARefusedProposalIsRefusedInEveryBatch() {
-        Proposal refused = rival(LEAF_1, Base.NONE, "refused");
-        Proposal onTop = rival(LEAF_1, after(refused, LEAF_1), "on top");
-        Proposal later = rival(LEAF_1, after(refused, LEAF_1), "later");
-        store().commit(List.of(proposal(LEAF_1, 0, "first")));
+    default void whatWasBuiltOnARefusedAppendIsRefusedInEveryBatch() {
+        Append refused = rival(LEAF_1, Base.NONE, "refused");
+        Append onTop = rival(LEAF_1, after(refused, LEAF_1), "on top");
+        Append later = rival(LEAF_1, after(refused, LEAF_1), "later");
+        store().commit(List.of(append(LEAF_1, 0, "first")));
 
         var conflict = new CommitOutcome.Conflict(LEAF_1, new Revision(1));
         assertThat(store().commit(List.of(refused, onTop))).containsExactly(conflict, conflict);
@@ -118,10 +118,10 @@ public interface ConfigStoreContract {
     }
 
     @Test
-    default void whatWasBuiltOnACommittedProposalCommitsInEveryBatch() {
-        Proposal first = rival(LEAF_1, Base.NONE, "first");
-        Proposal second = rival(LEAF_1, after(first, LEAF_1), "second");
-        Proposal third = rival(LEAF_1, after(second, LEAF_1), "third");
+    default void whatWasBuiltOnACommittedAppendCommitsInEveryBatch() {
+        Append first = rival(LEAF_1, Base.NONE, "first");
+        Append second = rival(LEAF_1, after(first, LEAF_1), "second");
+        Append third = rival(LEAF_1, after(second, LEAF_1), "third");
 
         store().commit(List.of(first, second));
         store().commit(List.of(third));
@@ -132,11 +132,11 @@ public interface ConfigStoreContract {
     }
 
     @Test
-    default void proposalIsRefusedWhenATargetThatItOnlyReadHasChanged() {
-        store().commit(List.of(proposal(LEAF_2, 0, "first")));
-        var stale = new Proposal(UUID.randomUUID(), Map.of(LEAF_1, Base.NONE), Map.of(LEAF_2, Base.NONE), new byte[0]);
-        var fresh = new Proposal(
-                UUID.randomUUID(), Map.of(LEAF_1, Base.NONE), Map.of(LEAF_2, base(LEAF_2, 1)), new byte[0]);
+    default void appendIsRefusedWhenATargetThatItOnlyReadHasChanged() {
+        store().commit(List.of(append(LEAF_2, 0, "first")));
+        var stale = new Append(UUID.randomUUID(), Map.of(LEAF_1, Base.NONE), Map.of(LEAF_2, Base.NONE), new byte[0]);
+        var fresh =
+                new Append(UUID.randomUUID(), Map.of(LEAF_1, Base.NONE), Map.of(LEAF_2, base(LEAF_2, 1)), new byte[0]);
 
         assertThat(store().commit(List.of(stale, fresh)))
                 .containsExactly(new CommitOutcome.Conflict(LEAF_2, new Revision(1)), new CommitOutcome.Committed(2));
@@ -144,13 +144,12 @@ public interface ConfigStoreContract {
     }
 
     @Test
-    default void proposalOverSeveralTargetsCommitsOnAllOrOnNone() {
-        store().commit(List.of(proposal(LEAF_2, 0, "first")));
-        var both = new Proposal(UUID.randomUUID(), Map.of(LEAF_1, Base.NONE, LEAF_2, Base.NONE), Map.of(), new byte[0]);
+    default void appendOverSeveralTargetsCommitsOnAllOrOnNone() {
+        store().commit(List.of(append(LEAF_2, 0, "first")));
+        var both = new Append(UUID.randomUUID(), Map.of(LEAF_1, Base.NONE, LEAF_2, Base.NONE), Map.of(), new byte[0]);
 
         assertThat(store().commit(List.of(both))).containsExactly(new CommitOutcome.Conflict(LEAF_2, new Revision(1)));
-        assertThat(store().commit(List.of(proposal(LEAF_1, 0, "free"))))
-                .containsExactly(new CommitOutcome.Committed(2));
+        assertThat(store().commit(List.of(append(LEAF_1, 0, "free")))).containsExactly(new CommitOutcome.Committed(2));
     }
 
     @Test
@@ -161,12 +160,12 @@ public interface ConfigStoreContract {
 
     @Test
     default void transactionsOfOneTargetAreGivenFromTheNewestDown() {
-        var both = new Proposal(
+        var both = new Append(
                 UUID.randomUUID(),
                 Map.of(LEAF_1, base(LEAF_1, 2), LEAF_2, base(LEAF_2, 1)),
                 Map.of(),
                 "d".getBytes(UTF_8));
-        store().commit(List.of(proposal(LEAF_1, 0, "a"), proposal(LEAF_2, 0, "b"), proposal(LEAF_1, 1, "c"), both));
+        store().commit(List.of(append(LEAF_1, 0, "a"), append(LEAF_2, 0, "b"), append(LEAF_1, 1, "c"), both));
 
         assertThat(store().before(LEAF_1, Long.MAX_VALUE, 10))
                 .extracting(ConfigStoreContract::text)
@@ -201,9 +200,9 @@ public interface ConfigStoreContract {
     default void whatIsReadBeginsWithTheFirstTransactionThatIsKept() {
         byte[] payload = new byte[1000];
         for (int i = 0; i < 300; i++) {
-            store().commit(List.of(proposal(LEAF_1, i, payload)));
+            store().commit(List.of(append(LEAF_1, i, payload)));
         }
-        store().commit(List.of(proposal(LEAF_2, 0, "b")));
+        store().commit(List.of(append(LEAF_2, 0, "b")));
         prepareToDelete();
 
         store().deleteBefore(250);
@@ -223,13 +222,13 @@ public interface ConfigStoreContract {
 
         store().deleteBefore(Long.MAX_VALUE);
         assertThat(store().transaction(301)).isPresent();
-        assertThat(store().commit(List.of(proposal(LEAF_1, 300, "next"))))
+        assertThat(store().commit(List.of(append(LEAF_1, 300, "next"))))
                 .containsExactly(new CommitOutcome.Committed(302));
     }
 
     @Test
     default void newestResultOfATargetReplacesTheEarlierOne() {
-        store().commit(List.of(proposal(LEAF_1, 0, "a"), proposal(LEAF_1, 1, "b")));
+        store().commit(List.of(append(LEAF_1, 0, "a"), append(LEAF_1, 1, "b")));
         var refused = new TargetResult(LEAF_1, 1, new Revision(1), TargetResult.Status.REFUSED, NOON, "no such port");
         var applied = new TargetResult(LEAF_1, 1, new Revision(1), TargetResult.Status.APPLIED, NOON, "");
         var later = new TargetResult(LEAF_1, 2, new Revision(2), TargetResult.Status.APPLIED, NOON, "");
@@ -289,20 +288,20 @@ public interface ConfigStoreContract {
     @Test
     default void recordIsChangedByWhoKnowsItsVersionOnly() {
         var create = RecordChange.create("draft/1", bytes("a"));
-        assertThat(store().commit(List.of(Proposal.ofRecords(List.of(create)))))
+        assertThat(store().commit(List.of(Append.ofRecords(List.of(create)))))
                 .containsExactly(new CommitOutcome.Committed(0));
         StoredRecord first = store().find("draft/1").orElseThrow();
         assertThat(first.value()).isEqualTo(bytes("a"));
 
         var conflict = new CommitOutcome.RecordConflict("draft/1");
-        var replace = Proposal.ofRecords(List.of(RecordChange.replace(first, bytes("b"))));
-        assertThat(store().commit(List.of(Proposal.ofRecords(List.of(create)), replace, replace)))
+        var replace = Append.ofRecords(List.of(RecordChange.replace(first, bytes("b"))));
+        assertThat(store().commit(List.of(Append.ofRecords(List.of(create)), replace, replace)))
                 .containsExactly(conflict, new CommitOutcome.Committed(0), conflict);
         StoredRecord second = store().find("draft/1").orElseThrow();
         assertThat(second.value()).isEqualTo(bytes("b"));
 
         assertThat(store().commit(List.of(
-                        Proposal.ofRecords(List.of(RecordChange.remove(second))), Proposal.ofRecords(List.of(create)))))
+                        Append.ofRecords(List.of(RecordChange.remove(second))), Append.ofRecords(List.of(create)))))
                 .containsOnly(new CommitOutcome.Committed(0));
         assertThat(store().find("draft/1").orElseThrow().version())
                 .as("no version comes twice")
@@ -314,12 +313,12 @@ public interface ConfigStoreContract {
     default void recordsChangeWithTheirTransactionOrNotAtAll() {
         var note = List.of(RecordChange.create("draft/1", bytes("a")));
         var stale = List.of(new RecordChange("draft/2", 7, Optional.of(bytes("b"))));
-        Proposal first = proposal(LEAF_1, 0, "first");
+        Append first = append(LEAF_1, 0, "first");
 
         assertThat(store().commit(List.of(
                         with(stale, first),
                         with(note, first),
-                        with(List.of(RecordChange.create("draft/3", bytes("c"))), proposal(LEAF_1, 0, "late")))))
+                        with(List.of(RecordChange.create("draft/3", bytes("c"))), append(LEAF_1, 0, "late")))))
                 .containsExactly(
                         new CommitOutcome.RecordConflict("draft/2"),
                         new CommitOutcome.Committed(1),
@@ -328,8 +327,8 @@ public interface ConfigStoreContract {
         assertThat(store().read(1, 10)).extracting(ConfigStoreContract::text).containsExactly("first");
     }
 
-    private static Proposal with(List<RecordChange> records, Proposal proposal) {
-        return new Proposal(proposal.id(), proposal.bases(), proposal.reads(), proposal.payload(), records);
+    private static Append with(List<RecordChange> records, Append append) {
+        return new Append(append.id(), append.bases(), append.reads(), append.payload(), records);
     }
 
     private static byte[] bytes(String text) {
@@ -338,7 +337,7 @@ public interface ConfigStoreContract {
 
     @Test
     default void recordsAreFoundByTheBeginningOfTheirKeys() {
-        store().commit(List.of(Proposal.ofRecords(Stream.of("a/2", "b/1", "a/1", "a")
+        store().commit(List.of(Append.ofRecords(Stream.of("a/2", "b/1", "a/1", "a")
                 .map(key -> RecordChange.create(key, bytes(key)))
                 .toList())));
 
@@ -349,10 +348,10 @@ public interface ConfigStoreContract {
 
     @Test
     default void recordThatIsTooLargeIsRefusedWithItsBatch() {
-        var large = Proposal.ofRecords(List.of(RecordChange.create("a", new byte[Records.VALUE_BYTES_MAX + 1])));
+        var large = Append.ofRecords(List.of(RecordChange.create("a", new byte[Records.VALUE_BYTES_MAX + 1])));
 
         assertThatExceptionOfType(FailureException.class)
-                .isThrownBy(() -> store().commit(List.of(proposal(LEAF_1, 0, "a"), large)))
+                .isThrownBy(() -> store().commit(List.of(append(LEAF_1, 0, "a"), large)))
                 .satisfies(e -> assertThat(e.failure()).isInstanceOf(Failure.Malformed.class))
                 .withMessageContaining("at most 1048576 bytes");
         assertThat(store().lastIndex()).isZero();
@@ -363,7 +362,7 @@ public interface ConfigStoreContract {
         var calls = new AtomicInteger();
         TransactionLog.Watch watch = store().watch(calls::incrementAndGet);
 
-        store().commit(List.of(proposal(LEAF_1, 0, "a")));
+        store().commit(List.of(append(LEAF_1, 0, "a")));
         await().untilAsserted(() -> assertThat(calls).hasPositiveValue());
         int before = calls.get();
         store().record(List.of(new TargetResult(LEAF_1, 1, new Revision(1), TargetResult.Status.APPLIED, NOON, "")));
@@ -372,7 +371,7 @@ public interface ConfigStoreContract {
         watch.close();
         watch.close();
         int after = calls.get();
-        store().commit(List.of(proposal(LEAF_1, 1, "b")));
+        store().commit(List.of(append(LEAF_1, 1, "b")));
         assertThat(calls).hasValue(after);
     }
 
@@ -394,7 +393,7 @@ public interface ConfigStoreContract {
 
     private long commitAndRead(String name) {
         var outcome =
-                store().commit(List.of(proposal(new TargetId(name), 0, name))).getFirst();
+                store().commit(List.of(append(new TargetId(name), 0, name))).getFirst();
         long index = ((CommitOutcome.Committed) outcome).index();
         assertThat(text(store().read(index, 1).getFirst())).isEqualTo(name);
         return index;

@@ -3,7 +3,7 @@ package dev.trimtab.core.store;
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_2;
 import static dev.trimtab.core.store.ConfigStoreContract.NOON;
-import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+import static dev.trimtab.core.store.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -41,11 +41,11 @@ class StoreStateTest {
         assertThat(again.records(""))
                 .usingRecursiveFieldByFieldElementComparator()
                 .containsExactly(new StoredRecord("draft/1", 2, new byte[] {'x'}));
-        assertThat(again.commit(Proposal.ofRecords(List.of(new RecordChange("draft/1", 1, Optional.empty())))))
+        assertThat(again.commit(Append.ofRecords(List.of(new RecordChange("draft/1", 1, Optional.empty())))))
                 .isEqualTo(new CommitOutcome.RecordConflict("draft/1"));
-        assertThat(again.commit(proposal(LEAF_1, 0, "old")))
+        assertThat(again.commit(append(LEAF_1, 0, "old")))
                 .isEqualTo(new CommitOutcome.Conflict(LEAF_1, new Revision(2)));
-        assertThat(again.commit(proposal(LEAF_1, 2, "next"))).isEqualTo(new CommitOutcome.Committed(4));
+        assertThat(again.commit(append(LEAF_1, 2, "next"))).isEqualTo(new CommitOutcome.Committed(4));
         assertThat(log).singleElement().satisfies(next -> {
             assertThat(next.transaction().index()).isEqualTo(4);
             assertThat(next.earlier()).isEqualTo(Map.of(LEAF_1, new Earlier(2, 2)));
@@ -69,7 +69,7 @@ class StoreStateTest {
     }
 
     @Test
-    void entriesFromBeforeProposalsHadAnIdKeepTheirOutcome() {
+    void entriesFromBeforeAppendsHadAnIdKeepTheirOutcome() {
         var state = new StoreState(_ -> {});
 
         assertThat(Stream.of(old(0), old(0), old(1)).map(state::commit))
@@ -83,8 +83,8 @@ class StoreStateTest {
     void anyPlaceInALongHistoryIsReachedInFewSteps() {
         var state = new StoreState(log::add);
         for (int revision = 0; revision < 10_000; revision++) {
-            state.commit(proposal(LEAF_1, revision, ""));
-            state.commit(proposal(LEAF_2, revision, ""));
+            state.commit(append(LEAF_1, revision, ""));
+            state.commit(append(LEAF_2, revision, ""));
         }
 
         for (int index = 2; index < 20_000; index += 997) {
@@ -104,22 +104,22 @@ class StoreStateTest {
         return StoreState.readFrom(new DataInputStream(new ByteArrayInputStream(bytes)), log::add);
     }
 
-    private static Proposal old(long base) {
-        return new Proposal(
+    private static Append old(long base) {
+        return new Append(
                 Base.UNKNOWN, Map.of(LEAF_1, new Base(new Revision(base), Base.UNKNOWN)), Map.of(), new byte[0]);
     }
 
     private static StoreState filled() {
         var state = new StoreState(_ -> {});
-        state.commit(proposal(LEAF_1, 0, "a"));
-        state.commit(proposal(LEAF_1, 1, "b"));
-        state.commit(proposal(LEAF_2, 0, ""));
+        state.commit(append(LEAF_1, 0, "a"));
+        state.commit(append(LEAF_1, 1, "b"));
+        state.commit(append(LEAF_2, 0, ""));
         state.record(new TargetResult(LEAF_1, 1, new Revision(1), TargetResult.Status.APPLIED, NOON, ""));
         state.record(new TargetResult(LEAF_2, 1, new Revision(1), TargetResult.Status.REFUSED, NOON, "no"));
         state.acquire("m");
         state.acquire("m");
-        state.commit(Proposal.ofRecords(List.of(RecordChange.create("draft/1", new byte[] {'y'}))));
-        state.commit(Proposal.ofRecords(List.of(new RecordChange("draft/1", 1, Optional.of(new byte[] {'x'})))));
+        state.commit(Append.ofRecords(List.of(RecordChange.create("draft/1", new byte[] {'y'}))));
+        state.commit(Append.ofRecords(List.of(new RecordChange("draft/1", 1, Optional.of(new byte[] {'x'})))));
         return state;
     }
 

@@ -9,9 +9,9 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.target.Models;
@@ -46,7 +46,7 @@ public final class ConcurrentWriters {
     private final ConfigStore store;
     private final Random random;
     private final int changes;
-    private List<Proposal> late = List.of();
+    private List<Append> late = List.of();
 
     private ConcurrentWriters(ConfigStore store, long seed, int changes) {
         this.store = store;
@@ -106,7 +106,7 @@ public final class ConcurrentWriters {
         return early;
     }
 
-    private synchronized List<CommitOutcome> commit(List<Proposal> batch) {
+    private synchronized List<CommitOutcome> commit(List<Append> batch) {
         land();
         return switch (random.nextInt(12)) {
             case 0 -> throw new Failure.Unavailable("the store", Duration.ofSeconds(1)).asException();

@@ -18,9 +18,9 @@ import dev.trimtab.core.history.HistoryFilter;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -185,7 +185,7 @@ class HistoryTest {
         byte[] payload =
                 TransactionCodec.encode(new Transaction(0, time, "admin", "", IdempotencyKey.NONE, decoded.targets()));
         var base = new Base(requireNonNull(last.revisions().get(SHOP)), last.id());
-        server.store().commit(List.of(new Proposal(UUID.randomUUID(), Map.of(SHOP, base), Map.of(), payload)));
+        server.store().commit(List.of(new Append(UUID.randomUUID(), Map.of(SHOP, base), Map.of(), payload)));
     }
 
     private static HistoryFilter filter(TargetId target, String path) {

@@ -1,10 +1,10 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.Failure;
@@ -25,7 +25,7 @@ final class LateStore implements ConfigStore {
     private final ConfigStore store = ConfigStore.inMemory();
     private int batchMax = Integer.MAX_VALUE;
     private boolean slow;
-    private List<Proposal> late = List.of();
+    private List<Append> late = List.of();
 
     /** The next commit gets no answer. */
     synchronized void loseNextAnswer() {
@@ -33,8 +33,8 @@ final class LateStore implements ConfigStore {
     }
 
     /** Refuses larger batches from now on, as a store does that has a bound in bytes. */
-    synchronized void takeAtMost(int proposals) {
-        batchMax = proposals;
+    synchronized void takeAtMost(int appends) {
+        batchMax = appends;
     }
 
     /** Puts the commit without an answer into the log. */
@@ -46,7 +46,7 @@ final class LateStore implements ConfigStore {
     }
 
     @Override
-    public synchronized List<CommitOutcome> commit(List<Proposal> batch) {
+    public synchronized List<CommitOutcome> commit(List<Append> batch) {
         if (batch.size() > batchMax) {
             throw new Failure.Malformed(Path.ROOT, "the change is too large").asException();
         }

@@ -17,9 +17,9 @@ import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
@@ -69,7 +69,7 @@ class PipelineTest {
             TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)));
 
     /** Of a change of the shop, the first time: waits until the next change is being built, and then perhaps refuses. */
-    private List<CommitOutcome> write(List<Proposal> batch) {
+    private List<CommitOutcome> write(List<Append> batch) {
         if (batch.getFirst().bases().containsKey(SHOP) && memory.lastIndex() == 1 && isFirstWrite.getAndSet(false)) {
             try {
                 assertThat(isNextBuilt.await(1, TimeUnit.MINUTES)).isTrue();

@@ -23,8 +23,8 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.reference.ReferenceService;
 import dev.trimtab.core.reference.References;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -280,11 +280,11 @@ class ReferencesBetweenTargetsTest {
         Operation deletion = delete(DEPOT, "/shelf[name=a]/item[name=ink]");
         Operation reference = order(ROME, 2, "ink");
         var isFirst = new AtomicBoolean(true);
-        ConfigStore overtaken = StoreWithCommit.of(server.store(), proposals -> {
+        ConfigStore overtaken = StoreWithCommit.of(server.store(), appends -> {
             if (isFirst.getAndSet(false)) {
                 server.commit(deletionWins ? deletion : reference);
             }
-            return server.store().commit(proposals);
+            return server.store().commit(appends);
         });
         try (var second = new TestServer(new Models(SYSTEM, MODELS), overtaken, TransactionSettings.DEFAULT)) {
             assertThatThrownBy(() -> second.commit(deletionWins ? reference : deletion))
@@ -294,10 +294,10 @@ class ReferencesBetweenTargetsTest {
 
     @Test
     void changeThatRemovesNothingReadsNoOtherTarget() {
-        List<Proposal> proposed = new CopyOnWriteArrayList<>();
-        ConfigStore watched = StoreWithCommit.of(server.store(), proposals -> {
-            proposed.addAll(proposals);
-            return server.store().commit(proposals);
+        List<Append> proposed = new CopyOnWriteArrayList<>();
+        ConfigStore watched = StoreWithCommit.of(server.store(), appends -> {
+            proposed.addAll(appends);
+            return server.store().commit(appends);
         });
         try (var second = new TestServer(new Models(SYSTEM, MODELS), watched, TransactionSettings.DEFAULT)) {
             second.commit(update(DEPOT, PEN + "/note", "\"blue\""), update(DEPOT, "/shelf[name=b]", "{}"));

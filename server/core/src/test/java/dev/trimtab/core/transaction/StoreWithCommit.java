@@ -1,8 +1,8 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -13,11 +13,11 @@ final class StoreWithCommit {
     private StoreWithCommit() {}
 
     @SuppressWarnings("unchecked") // the one parameter of commit
-    static ConfigStore of(ConfigStore store, Function<List<Proposal>, List<CommitOutcome>> commit) {
+    static ConfigStore of(ConfigStore store, Function<List<Append>, List<CommitOutcome>> commit) {
         return (ConfigStore) Proxy.newProxyInstance(
                 ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, method, arguments) -> {
                     if (method.getName().equals("commit")) {
-                        return commit.apply((List<Proposal>) arguments[0]);
+                        return commit.apply((List<Append>) arguments[0]);
                     }
                     try {
                         return method.invoke(store, arguments);

@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -24,7 +24,7 @@ final class BatchProposer {
     }
 
     /** As {@link dev.trimtab.core.store.ConfigStore#commit} says. */
-    List<CommitOutcome> commit(List<Proposal> batch) {
+    List<CommitOutcome> commit(List<Append> batch) {
         if (batch.isEmpty()) {
             throw new IllegalArgumentException("a batch is not empty");
         }
@@ -35,7 +35,7 @@ final class BatchProposer {
                 : commitInParts(whole);
         if (answer.outcomes().size() != batch.size()) {
             throw new IllegalStateException(
-                    batch.size() + " proposals and " + answer.outcomes().size() + " outcomes");
+                    batch.size() + " appends and " + answer.outcomes().size() + " outcomes");
         }
         return answer.outcomes();
     }

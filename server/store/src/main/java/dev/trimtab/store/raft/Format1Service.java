@@ -1,8 +1,8 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.StoreFormat;
 import dev.trimtab.core.store.StoreState;
 import dev.trimtab.model.Revision;
@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Applies the snapshot and the entries of a format 1 log to today's state. Format 1 is not encrypted, its proposals have no id, and its
+ * Applies the snapshot and the entries of a format 1 log to today's state. Format 1 is not encrypted, its appends have no id, and its
  * snapshot holds every transaction. Terms are dropped: a store that begins with an {@link Origin} gives higher ones.
  */
 final class Format1Service implements PrimitiveService {
@@ -86,7 +86,7 @@ final class Format1Service implements PrimitiveService {
         requireVersion(in.readInt());
         for (int left = in.readInt(); left > 0; left--) {
             long index = in.readLong();
-            if (!state.commit(readProposal(in, -1)).equals(new CommitOutcome.Committed(index))) {
+            if (!state.commit(readAppend(in, -1)).equals(new CommitOutcome.Committed(index))) {
                 throw new IOException("transaction " + index + " does not follow the one before it");
             }
         }
@@ -95,16 +95,16 @@ final class Format1Service implements PrimitiveService {
         StoreFormat.readList(in, StoreFormat::readResult).forEach(state::record); // the newest confirmations
     }
 
-    private static List<Proposal> readBatch(DataInput in) throws IOException {
-        return StoreFormat.readList(in, from -> readProposal(from, 0));
+    private static List<Append> readBatch(DataInput in) throws IOException {
+        return StoreFormat.readList(in, from -> readAppend(from, 0));
     }
 
-    /** @param offset from the stored revisions to the bases: a proposal stores its bases, a transaction its results */
-    private static Proposal readProposal(DataInput in, int offset) throws IOException {
+    /** @param offset from the stored revisions to the bases: an append stores its bases, a transaction its results */
+    private static Append readAppend(DataInput in, int offset) throws IOException {
         Map<TargetId, Base> bases = readBases(in, offset);
         byte[] payload = new byte[in.readInt()];
         in.readFully(payload);
-        return new Proposal(Base.UNKNOWN, bases, Map.of(), payload);
+        return new Append(Base.UNKNOWN, bases, Map.of(), payload);
     }
 
     private static Map<TargetId, Base> readBases(DataInput in, int offset) throws IOException {

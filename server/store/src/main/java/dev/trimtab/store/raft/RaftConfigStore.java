@@ -4,11 +4,11 @@ import dev.trimtab.core.backup.BackupPart;
 import dev.trimtab.core.backup.BackupWriter;
 import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.StoreState;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.store.TargetResult;
@@ -103,7 +103,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     }
 
     @Override
-    public List<CommitOutcome> commit(List<Proposal> batch) {
+    public List<CommitOutcome> commit(List<Append> batch) {
         view.read(state -> {
             state.checkRecords(batch);
             return state;

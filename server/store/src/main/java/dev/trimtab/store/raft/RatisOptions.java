@@ -65,7 +65,7 @@ final class RatisOptions {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(election.multipliedBy(2)));
         // A member that returns would wait up to 5 s for the leader's next try.
         Log.Appender.setRetryPolicy(properties, "10ms,10, 200ms,1000000000");
-        // Proposals are never repeated under the same call id.
+        // Appends are never repeated under the same call id.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(2)));
     }
 

@@ -1,9 +1,9 @@
 package dev.trimtab.store.raft;
 
 import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.StoreState;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -82,7 +82,7 @@ final class Replica {
         return new StoreAnswer(index, List.of(), 0);
     }
 
-    private StoreAnswer committed(StoreState state, long index, List<Proposal> batch) {
+    private StoreAnswer committed(StoreState state, long index, List<Append> batch) {
         List<CommitOutcome> outcomes = batch.stream().map(state::commit).toList();
         transactions.flush(); // who sees the new index can read up to it
         return new StoreAnswer(index, outcomes, 0);

@@ -8,7 +8,7 @@ import java.util.List;
  * What the state machine answers to one operation.
  *
  * @param index of the entry in the log, which the proposer waits for on its own replica
- * @param outcomes one a proposal of a commit; empty for other operations
+ * @param outcomes one an append of a commit; empty for other operations
  * @param term of an acquired lease; 0 for other operations
  */
 record StoreAnswer(long index, List<CommitOutcome> outcomes, long term) {

@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.StoreFormat;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.Revision;
@@ -24,7 +24,7 @@ sealed interface StoreOperation {
     int VERSION = 4;
 
     /** Commits a batch that fits into one entry. */
-    record Commit(List<Proposal> batch) implements StoreOperation {}
+    record Commit(List<Append> batch) implements StoreOperation {}
 
     /**
      * Keeps a part of a batch that does not fit into one entry.
@@ -110,17 +110,17 @@ sealed interface StoreOperation {
         });
     }
 
-    static byte[] encodeBatch(List<Proposal> batch) {
-        return bytes(out -> StoreFormat.writeList(batch, out, StoreFormat::writeProposal));
+    static byte[] encodeBatch(List<Append> batch) {
+        return bytes(out -> StoreFormat.writeList(batch, out, StoreFormat::writeAppend));
     }
 
     /** Reads a batch that was staged. */
-    static List<Proposal> decodeBatch(byte[] batch) {
+    static List<Append> decodeBatch(byte[] batch) {
         return read(batch, StoreOperation::readBatch);
     }
 
-    private static List<Proposal> readBatch(DataInputStream in) throws IOException {
-        return StoreFormat.readList(in, StoreFormat::readProposal);
+    private static List<Append> readBatch(DataInputStream in) throws IOException {
+        return StoreFormat.readList(in, StoreFormat::readAppend);
     }
 
     static void readVersion(DataInputStream in) throws IOException {

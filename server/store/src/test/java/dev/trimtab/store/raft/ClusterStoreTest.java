@@ -99,7 +99,7 @@ class ClusterStoreTest implements ConfigStoreContract {
     @Test
     void entryOfAnotherTermIsFenced() throws Exception {
         RaftMember member = requireNonNull(running).member();
-        var commit = new StoreOperation.Commit(List.of(ConfigStoreContract.proposal(LEAF_1, 0, "late")));
+        var commit = new StoreOperation.Commit(List.of(ConfigStoreContract.append(LEAF_1, 0, "late")));
         byte[] operation = TestKey.KEY.encrypt(Proposer.PURPOSE, commit.encode());
 
         member.submit(new ClusterEntry(1, member.term() - 1, operation).encode())
@@ -126,7 +126,7 @@ class ClusterStoreTest implements ConfigStoreContract {
     @Test
     void tornLastEntryIsCutOffAndDamageBeforeItStopsTheStart() throws IOException {
         for (int i = 0; i < 3; i++) {
-            store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, i, "v" + i)));
+            store().commit(List.of(ConfigStoreContract.append(LEAF_1, i, "v" + i)));
         }
         close();
         byte[] whole = Files.readAllBytes(openSegment());
@@ -145,16 +145,16 @@ class ClusterStoreTest implements ConfigStoreContract {
 
     @Test
     void logThatEndsBeforeTheSnapshotIsDropped() throws IOException {
-        store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, 0, "v0")));
+        store().commit(List.of(ConfigStoreContract.append(LEAF_1, 0, "v0")));
         Path early = openSegment();
         byte[] shorter = Files.readAllBytes(early);
-        store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, 1, "v1")));
+        store().commit(List.of(ConfigStoreContract.append(LEAF_1, 1, "v1")));
         prepareToDelete();
         close();
         Files.write(early, shorter);
 
         open();
-        store().commit(List.of(ConfigStoreContract.proposal(LEAF_1, 2, "v2")));
+        store().commit(List.of(ConfigStoreContract.append(LEAF_1, 2, "v2")));
         close();
         open();
 

@@ -1,12 +1,12 @@
 package dev.trimtab.store.raft;
 
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+import static dev.trimtab.core.store.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -59,7 +59,7 @@ class DurabilityTest {
     void replayedLogIsForcedOnceAndNotOnceAnEntry() {
         try (var store = RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY))) {
             for (int i = 0; i < COMMITS; i++) {
-                store.commit(List.of(proposal(LEAF_1, i, "x")));
+                store.commit(List.of(append(LEAF_1, i, "x")));
             }
         }
         List<RecordedEvent> forces = new CopyOnWriteArrayList<>();
@@ -79,9 +79,9 @@ class DurabilityTest {
                 .hasSizeLessThanOrEqualTo(3); // the replay, and the close
     }
 
-    private static List<Proposal> batchOf(int size, int round) {
+    private static List<Append> batchOf(int size, int round) {
         return IntStream.range(0, size)
-                .mapToObj(i -> proposal(new TargetId("t-" + i), round, new byte[100]))
+                .mapToObj(i -> append(new TargetId("t-" + i), round, new byte[100]))
                 .toList();
     }
 }

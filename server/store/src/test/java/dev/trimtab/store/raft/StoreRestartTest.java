@@ -3,15 +3,15 @@ package dev.trimtab.store.raft;
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_2;
 import static dev.trimtab.core.store.ConfigStoreContract.NOON;
-import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+import static dev.trimtab.core.store.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStoreContract;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.Failure;
@@ -42,11 +42,11 @@ class StoreRestartTest {
         var applied = new TargetResult(LEAF_1, 1, new Revision(1), TargetResult.Status.APPLIED, NOON, "");
         long term;
         try (var store = open()) {
-            store.commit(List.of(proposal(LEAF_1, 0, "a"), proposal(LEAF_2, 0, "b")));
+            store.commit(List.of(append(LEAF_1, 0, "a"), append(LEAF_2, 0, "b")));
             store.record(List.of(applied));
             store.hold(BackendId.of(LEAF_2), Set.of(new Revision(1)));
             term = store.acquire("m", "node");
-            store.commit(List.of(Proposal.ofRecords(List.of(RecordChange.create("draft/1", new byte[] {7})))));
+            store.commit(List.of(Append.ofRecords(List.of(RecordChange.create("draft/1", new byte[] {7})))));
         }
 
         try (var store = open()) {
@@ -60,7 +60,7 @@ class StoreRestartTest {
             assertThat(store.records("draft/"))
                     .singleElement()
                     .satisfies(draft -> assertThat(draft.value()).containsExactly(7));
-            assertThat(store.commit(List.of(proposal(LEAF_1, 1, "c")))).containsExactly(new CommitOutcome.Committed(3));
+            assertThat(store.commit(List.of(append(LEAF_1, 1, "c")))).containsExactly(new CommitOutcome.Committed(3));
         }
     }
 
@@ -70,7 +70,7 @@ class StoreRestartTest {
         byte[] large = new byte[300_000];
         new Random(7).nextBytes(large);
         var bounds = new RaftSettings.Bounds(64 * 1024, 1024 * 1024, 512 * 1024, 8);
-        var batch = List.of(proposal(LEAF_2, 0, "small"), proposal(LEAF_1, 0, large));
+        var batch = List.of(append(LEAF_2, 0, "small"), append(LEAF_1, 0, large));
 
         try (var store = open(bounds)) {
             assertThat(store.commit(batch))
@@ -87,7 +87,7 @@ class StoreRestartTest {
         var bounds = new RaftSettings.Bounds(64 * 1024, 1024 * 1024, 128 * 1024, 8);
 
         try (var store = open(bounds)) {
-            var batch = List.of(proposal(LEAF_1, 0, new byte[128 * 1024]));
+            var batch = List.of(append(LEAF_1, 0, new byte[128 * 1024]));
             assertThatExceptionOfType(FailureException.class)
                     .isThrownBy(() -> store.commit(batch))
                     .satisfies(e -> assertThat(e.failure()).isInstanceOf(Failure.Malformed.class))
@@ -118,7 +118,7 @@ class StoreRestartTest {
 
     private static void commit(RaftConfigStore store, long base) {
         try {
-            store.commit(List.of(proposal(LEAF_1, base, new byte[40_000])));
+            store.commit(List.of(append(LEAF_1, base, new byte[40_000])));
         } catch (FailureException e) {
             assertThat(store.failure()).isDone();
         }
@@ -127,12 +127,12 @@ class StoreRestartTest {
     @Test
     void closedStoreAnswersUnavailableAndStillReads() {
         var store = open();
-        store.commit(List.of(proposal(LEAF_1, 0, "a")));
+        store.commit(List.of(append(LEAF_1, 0, "a")));
         store.close();
         store.close();
 
         assertThatExceptionOfType(FailureException.class)
-                .isThrownBy(() -> store.commit(List.of(proposal(LEAF_1, 1, "b"))))
+                .isThrownBy(() -> store.commit(List.of(append(LEAF_1, 1, "b"))))
                 .satisfies(e -> assertThat(e.failure()).isInstanceOf(Failure.Unavailable.class));
         assertThat(store.lastIndex()).isEqualTo(1);
     }
@@ -145,20 +145,19 @@ class StoreRestartTest {
         try (var store = open(bounds)) {
             for (int i = 0; i < 30; i++) {
                 Arrays.fill(payload, (byte) i);
-                store.commit(List.of(proposal(LEAF_1, i, payload.clone())));
+                store.commit(List.of(append(LEAF_1, i, payload.clone())));
             }
             assertThat(segments()).isGreaterThan(3);
             store.compact().get(60, TimeUnit.SECONDS);
             assertThat(segments()).isLessThanOrEqualTo(2);
-            store.commit(List.of(proposal(LEAF_1, 30, "after")));
+            store.commit(List.of(append(LEAF_1, 30, "after")));
         }
 
         try (var store = open(bounds)) {
             assertThat(store.lastIndex()).isEqualTo(31);
             assertThat(store.read(1, 1).getFirst().payload()).containsOnly(0).hasSize(40_000);
             assertThat(ConfigStoreContract.text(store.read(31, 1).getFirst())).isEqualTo("after");
-            assertThat(store.commit(List.of(proposal(LEAF_1, 31, "x"))))
-                    .containsExactly(new CommitOutcome.Committed(32));
+            assertThat(store.commit(List.of(append(LEAF_1, 31, "x")))).containsExactly(new CommitOutcome.Committed(32));
         }
     }
 
@@ -178,7 +177,7 @@ class StoreRestartTest {
 
         try (var store = open(bounds)) {
             assertThat(store.read(1, each)).hasSize(each);
-            assertThat(store.commit(List.of(proposal(LEAF_1, 2L * each, "next"))))
+            assertThat(store.commit(List.of(append(LEAF_1, 2L * each, "next"))))
                     .containsExactly(new CommitOutcome.Committed(2L * each + 1));
         }
     }
@@ -186,7 +185,7 @@ class StoreRestartTest {
     @Test
     void logWithTheLargerEntriesOfEarlierVersionsIsReadWhole() {
         try (var store = open(RaftSettings.Bounds.DEFAULT.withEntryBytesMax(1024 * 1024))) {
-            store.commit(List.of(proposal(LEAF_1, 0, new byte[900_000])));
+            store.commit(List.of(append(LEAF_1, 0, new byte[900_000])));
             commit(store, 1);
         }
 

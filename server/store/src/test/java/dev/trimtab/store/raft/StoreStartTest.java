@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+import static dev.trimtab.core.store.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -144,7 +144,7 @@ class StoreStartTest {
         for (int restart = 0; restart < 2; restart++) {
             try (var store = open()) {
                 assertThat(store.lastIndex()).isEqualTo(ENTRIES + restart);
-                store.commit(List.of(proposal(LEAF_1, ENTRIES + restart, "next")));
+                store.commit(List.of(append(LEAF_1, ENTRIES + restart, "next")));
             }
         }
     }
@@ -154,7 +154,7 @@ class StoreStartTest {
         fill();
         try (var store = open()) {
             for (int i = ENTRIES; i < 3 * ENTRIES; i++) {
-                store.commit(List.of(proposal(LEAF_1, i, "payload-" + "x".repeat(100))));
+                store.commit(List.of(append(LEAF_1, i, "payload-" + "x".repeat(100))));
             }
         }
         byte[] log = Files.readAllBytes(segment());
@@ -165,7 +165,7 @@ class StoreStartTest {
 
         try (var store = open()) {
             assertThat(store.lastIndex()).isBetween(2L * ENTRIES, 3L * ENTRIES - 1);
-            store.commit(List.of(proposal(LEAF_1, store.lastIndex(), "next")));
+            store.commit(List.of(append(LEAF_1, store.lastIndex(), "next")));
         }
     }
 
@@ -194,7 +194,7 @@ class StoreStartTest {
         var bounds = new RaftSettings.Bounds(64 * 1024, 256 * 1024, 64 * 1024, 8);
         try (var store = open(bounds)) {
             for (int i = 0; i < 20; i++) {
-                store.commit(List.of(proposal(LEAF_1, i, new byte[40_000])));
+                store.commit(List.of(append(LEAF_1, i, new byte[40_000])));
             }
             store.compact().get(60, TimeUnit.SECONDS);
         }
@@ -232,7 +232,7 @@ class StoreStartTest {
     private void fill() {
         try (var store = open()) {
             for (int i = 0; i < ENTRIES; i++) {
-                store.commit(List.of(proposal(LEAF_1, i, "payload-" + "x".repeat(100))));
+                store.commit(List.of(append(LEAF_1, i, "payload-" + "x".repeat(100))));
             }
         }
     }

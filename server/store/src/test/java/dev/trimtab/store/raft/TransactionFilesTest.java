@@ -2,7 +2,7 @@ package dev.trimtab.store.raft;
 
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_2;
-import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+import static dev.trimtab.core.store.ConfigStoreContract.append;
 import static dev.trimtab.core.store.ConfigStoreContract.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -144,7 +144,7 @@ class TransactionFilesTest {
             }
         });
         for (int i = 0; i < to; i++) {
-            state.commit(proposal(i % 2 == 0 ? LEAF_1 : LEAF_2, i / 2, payload.repeat(100)));
+            state.commit(append(i % 2 == 0 ? LEAF_1 : LEAF_2, i / 2, payload.repeat(100)));
         }
         files.flush();
     }

@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
 import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.proposal;
+import static dev.trimtab.core.store.ConfigStoreContract.append;
 
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.store.CommitOutcome;
@@ -31,7 +31,7 @@ final class WriterProcess {
                     store.deleteBefore(store.lastIndex());
                 }
                 long revision = store.lastIndex();
-                var outcome = store.commit(List.of(proposal(LEAF_1, revision, "v" + (revision + 1))))
+                var outcome = store.commit(List.of(append(LEAF_1, revision, "v" + (revision + 1))))
                         .getFirst();
                 out.println(
                         outcome instanceof CommitOutcome.Committed(long index) ? "committed " + index : "" + outcome);

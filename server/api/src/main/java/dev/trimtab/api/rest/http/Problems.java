@@ -21,7 +21,10 @@ public final class Problems {
 
     public static void register(RoutesConfig routes) {
         routes.exception(FailureException.class, (e, ctx) -> write(ctx, of(e.failure(), ctx)));
-        routes.exception(BlockedException.class, (e, ctx) -> write(ctx, of(e.failure(), ctx).with("check", e.check().word())));
+        routes.exception(
+                BlockedException.class,
+                (e, ctx) ->
+                        write(ctx, of(e.failure(), ctx).with("check", e.check().word())));
         routes.exception(ProblemException.class, (e, ctx) -> write(ctx, e.problem()));
         routes.exception(HttpResponseException.class, (e, ctx) -> {
             e.getDetails().forEach((name, value) -> allow(ctx, name, value));

@@ -11,10 +11,10 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changerequest.ChangeRequest;
 import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.changerequest.ChangeRequests.View;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.HistoryFilter;
 import dev.trimtab.engine.failure.Failure;
@@ -34,7 +34,8 @@ import java.util.stream.Collectors;
  *
  * @param isApprovals whether this is {@code /api/v1/approvals}, which has only those that their authors commit
  */
-public record ChangeRequestResource(ChangeRequests requests, History history, ChangeSetResource sets, boolean isApprovals) {
+public record ChangeRequestResource(
+        ChangeRequests requests, History history, ChangeSetResource sets, boolean isApprovals) {
 
     public void addTo(ResourceRoutes routes, SessionResource session) {
         String one = url() + "/{id}";
@@ -66,7 +67,8 @@ public record ChangeRequestResource(ChangeRequests requests, History history, Ch
         ObjectNode body = Json.object();
         body.putArray(isApprovals ? "approvals" : "changeRequests")
                 .addAll(requests.all(principal).stream()
-                        .filter(this::has).map(ChangeRequestResource::summary)
+                        .filter(this::has)
+                        .map(ChangeRequestResource::summary)
                         .toList());
         SessionResource.answer(ctx, body);
     }
@@ -99,7 +101,9 @@ public record ChangeRequestResource(ChangeRequests requests, History history, Ch
         ChangeRequest request = view.request();
         ChangeRequest.Draft draft = request.draft();
         if (request.reviewerCommits() && !view.mayDecide()) {
-            throw new Failure.FailedPrecondition("a reviewer of " + request.author() + " commits request " + request.id()).asException();
+            throw new Failure.FailedPrecondition(
+                            "a reviewer of " + request.author() + " commits request " + request.id())
+                    .asException();
         }
         if (draft == null || !(request.reviewerCommits() || request.author().equals(principal.subject()))) {
             throw new Failure.FailedPrecondition(
@@ -111,7 +115,10 @@ public record ChangeRequestResource(ChangeRequests requests, History history, Ch
 
     private void decide(Context ctx, Principal principal, boolean approves) {
         String comment = texts(ctx, List.of("comment")).getOrDefault("comment", "");
-        answer(ctx, principal, requests.decide(principal, named(ctx, principal).request().id(), approves, comment));
+        answer(
+                ctx,
+                principal,
+                requests.decide(principal, named(ctx, principal).request().id(), approves, comment));
     }
 
     private static Map<String, String> texts(Context ctx, List<String> names) {
@@ -158,7 +165,7 @@ public record ChangeRequestResource(ChangeRequests requests, History history, Ch
                 .put("status", view.status().word())
                 .put("author", request.author())
                 .put("committer", request.reviewerCommits() ? "reviewer" : "author")
-.put("byPerson", request.isByPerson())
+                .put("byPerson", request.isByPerson())
                 .put("comment", request.comment())
                 .put("created", request.created().toString())
                 .put("expires", request.expires().toString())

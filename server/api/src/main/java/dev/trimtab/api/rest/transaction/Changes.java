@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.transaction;
 
-import dev.trimtab.core.changerequest.Referral;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.platform.Platform;
@@ -9,8 +8,9 @@ import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.changerequest.ChangeRequests;
+import dev.trimtab.core.changerequest.Referral;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
@@ -140,7 +140,9 @@ public final class Changes {
         CommitResult result = orRequest(
                 options,
                 () -> services.transactions().rollBack(request, options.confirmation(), options.abandoned()),
-                () -> services.changeRequests().filing().request(services.transactions().undoing(request)));
+                () -> services.changeRequests()
+                        .filing()
+                        .request(services.transactions().undoing(request)));
         return undoneIfRefused(principal, result, options);
     }
 

@@ -1,25 +1,20 @@
 package dev.trimtab.feature.loops;
 
-import dev.trimtab.core.changeset.SubmittedSets;
-import dev.trimtab.core.changerequest.Filing;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.changeset.ChangeSet;
-import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.changerequest.Filing;
+import dev.trimtab.core.changeset.SubmittedSets;
 import dev.trimtab.core.command.Check;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

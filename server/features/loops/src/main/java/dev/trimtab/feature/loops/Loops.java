@@ -1,12 +1,11 @@
 package dev.trimtab.feature.loops;
 
-import java.util.Optional;
-import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.controller.Controller;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
@@ -46,21 +46,27 @@ public final class Loops {
     public record BackOff(TargetId target, Path path, String by, Instant until) {}
 
     public Loops(
-            RecordStore store, Targets targets, Authorizer authorizer, ChangeSets changeSets, ChangeRequests requests, InstantSource clock) {
+            RecordStore store,
+            Targets targets,
+            Authorizer authorizer,
+            ChangeSets changeSets,
+            ChangeRequests requests,
+            InstantSource clock) {
         this.section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "loops", Loop::parseAll);
         this.store = store;
         this.marks = new MarkStore(store);
         this.targets = targets;
         this.authorizer = authorizer;
         this.changeSets = changeSets;
-this.requests = requests;
+        this.requests = requests;
         this.clock = clock;
         this.refusals = new Refusals(clock);
     }
 
     /** Puts the guard rails in force, and lets reviewers at the proposals. Called once, before any request. */
     List<AdmissionCheck> guard() {
-        requests.provide(author -> Optional.ofNullable(section.in(targets).get(author)).map(loop -> loop::isReviewedBy));
+        requests.provide(
+                author -> Optional.ofNullable(section.in(targets).get(author)).map(loop -> loop::isReviewedBy));
         return List.of(new LoopSettings(section), new GuardRails(section, marks, targets, requests.filing(), refusals));
     }
 
@@ -106,8 +112,8 @@ this.requests = requests;
             PolicyDecision reader = authorizer.decide(principal, Action.READ, target);
             marks.holds(loop, target).after(clock.instant().minus(loop.hold())).stream()
                     .filter(mark -> reader.access(mark.path()) != PolicyDecision.Access.NONE)
-                    .forEach(mark -> backOffs.add(
-                            new BackOff(target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
+                    .forEach(mark -> backOffs.add(new BackOff(
+                            target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
         }
         return backOffs;
     }
@@ -147,7 +153,10 @@ this.requests = requests;
 
     /** What waits for {@code principal} to review it. */
     public List<ChangeSet> proposals(Principal principal, Loop loop) {
-        return requests.submittedBy(loop.name(), principal).stream().filter(ChangeRequests.View::mayDecide).flatMap(view -> changeSets.find(principal, view.request().id()).stream()).toList();
+        return requests.submittedBy(loop.name(), principal).stream()
+                .filter(ChangeRequests.View::mayDecide)
+                .flatMap(view -> changeSets.find(principal, view.request().id()).stream())
+                .toList();
     }
 
     /** How many proposals wait that {@code principal} may see. */

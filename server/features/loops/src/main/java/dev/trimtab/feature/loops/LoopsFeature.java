@@ -18,7 +18,12 @@ public final class LoopsFeature implements Feature {
     public LoopsFeature(Platform platform) {
         this.platform = platform;
         loops = new Loops(
-                platform.store(), platform.targets(), platform.authorizer(), platform.changeSets(), platform.changeRequests(), platform.clock());
+                platform.store(),
+                platform.targets(),
+                platform.authorizer(),
+                platform.changeSets(),
+                platform.changeRequests(),
+                platform.clock());
         platform.workflows().refuseLoops(loops::isLoop);
     }
 

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.authority;
 
-import dev.trimtab.core.command.BlockedException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Guesses;
@@ -9,6 +8,7 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
@@ -67,12 +67,13 @@ public final class AuthorityCheck implements AdmissionCheck {
         public FailureException carryOut(Command command) {
             String outcome;
             try {
-                outcome = "it is pushed to the branch " + pusher.push(repository, command) + " of "
-                        + repository.url();
+                outcome = "it is pushed to the branch " + pusher.push(repository, command) + " of " + repository.url();
             } catch (FailureException e) {
                 outcome = "it could not be pushed: " + e.failure().message();
             }
-            return new BlockedException(Check.OWNERSHIP, new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places));
+            return new BlockedException(
+                    Check.OWNERSHIP,
+                    new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places));
         }
     }
 
@@ -139,9 +140,13 @@ public final class AuthorityCheck implements AdmissionCheck {
                 first.target(),
                 Layout.file(write.model(first.target()).orElseThrow().root(), first.path()));
         boolean proposes = Objects.requireNonNull(repository.follow()).proposes();
-        return new Verdict.Deny(new BlockedException(Check.OWNERSHIP, new Failure.FailedPrecondition(
+        return new Verdict.Deny(new BlockedException(
+                Check.OWNERSHIP,
+                new Failure.FailedPrecondition(
                         what + ": change " + file + " on the branch " + repository.branch() + " of " + repository.url()
-                                + (proposes ? ", or send the part that Git owns by itself to have it pushed as a branch" : ""),
+                                + (proposes
+                                        ? ", or send the part that Git owns by itself to have it pushed as a branch"
+                                        : ""),
                         locked)));
     }
 

@@ -169,7 +169,8 @@ final class CommitImport {
             leftOut.addUnapproved(plan.writers(), required);
         } else if (asksForAll || held.equals(plan.writers())) {
             leftOut.addUnapproved(
-                    plan.writers(), services.changeRequests().filing().requestWhole(command).orElse(required));
+                    plan.writers(),
+                    services.changeRequests().filing().requestWhole(command).orElse(required));
         } else {
             together.addAll(plan.writers());
             leftOut.addUnapproved(held, required);

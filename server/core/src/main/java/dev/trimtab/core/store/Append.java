@@ -8,30 +8,30 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * A transaction as it is proposed. One without bases is no transaction and changes records only.
+ * A transaction as it is handed to the log. One without bases is no transaction and changes records only.
  *
- * @param id its own, which no other proposal has; later ones that build on it name it
+ * @param id its own, which no other append has; later ones that build on it name it
  * @param bases the targets it changes, each with the state it was validated on; each revision goes up by one
  * @param reads further targets that it depends on and does not change, each with the state that it saw
  * @param payload what it changes; opaque to the store and not to be modified by anybody
  * @param records changed with it, all or none of it; each key once
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
-public record Proposal(
+public record Append(
         UUID id, Map<TargetId, Base> bases, Map<TargetId, Base> reads, byte[] payload, List<RecordChange> records) {
-    public Proposal {
+    public Append {
         bases = Collections.unmodifiableMap(new TreeMap<>(bases));
         reads = Collections.unmodifiableMap(new TreeMap<>(reads));
         records = List.copyOf(records);
     }
 
     /** One that changes no record. */
-    public Proposal(UUID id, Map<TargetId, Base> bases, Map<TargetId, Base> reads, byte[] payload) {
+    public Append(UUID id, Map<TargetId, Base> bases, Map<TargetId, Base> reads, byte[] payload) {
         this(id, bases, reads, payload, List.of());
     }
 
     /** One that changes records only. */
-    public static Proposal ofRecords(List<RecordChange> records) {
-        return new Proposal(Base.UNKNOWN, Map.of(), Map.of(), new byte[0], records);
+    public static Append ofRecords(List<RecordChange> records) {
+        return new Append(Base.UNKNOWN, Map.of(), Map.of(), new byte[0], records);
     }
 }
