@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import static java.util.Objects.requireNonNull;
 import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.path;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
@@ -133,7 +134,7 @@ class ConfirmedCommitTest extends GnmiTest {
 
         var status = StatusProto.fromThrowable(catchThrowable(() -> client.update(target, "/box/size", "5")));
 
-        ErrorInfo info = status.getDetails(0).unpack(ErrorInfo.class);
+        ErrorInfo info = requireNonNull(status).getDetails(0).unpack(ErrorInfo.class);
         assertThat(info.getReason()).isEqualTo("BLOCKED");
         assertThat(info.getMetadataMap()).containsEntry("check", "lock");
     }

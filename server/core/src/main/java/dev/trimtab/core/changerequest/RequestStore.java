@@ -178,7 +178,7 @@ final class RequestStore {
     private static Stream<Edit> edit(Operation operation, @Nullable String before) {
         return operation.value() instanceof Value.Json(byte[] json, var _)
                 ? Stream.of(new Edit.Put(operation.path(), new String(json, StandardCharsets.UTF_8), before))
-                : Stream.ofNullable(before).map(old -> new Edit.Delete(operation.path(), old));
+                : Optional.ofNullable(before).<Edit>map(old -> new Edit.Delete(operation.path(), old)).stream();
     }
 
     /** The record of its change set, if that is as it was at the request. */
