@@ -43,8 +43,7 @@ class ServerTlsTest {
     }
 
     private static void awaitShown(Server server, String subject) {
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() ->
-                        assertThat(TestCertificate.shownAt(server.getPort())).isEqualTo(subject));
+        await().untilAsserted(() ->
+                assertThat(TestCertificate.shownAt(server.getPort())).isEqualTo(subject));
     }
 }

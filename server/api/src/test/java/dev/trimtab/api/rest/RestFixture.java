@@ -54,6 +54,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.IOException;
@@ -157,7 +158,7 @@ public final class RestFixture implements AutoCloseable {
                 this::accessAndCount,
                 audit,
                 clock,
-                TransactionSettings.DEFAULT);
+                TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT));
         transactions.start();
         TestAccounts.begin(store, USERS);
 

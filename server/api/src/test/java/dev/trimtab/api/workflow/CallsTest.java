@@ -279,8 +279,7 @@ final class CallsTest {
 
         try (Workflows second = server.engine(server.store)) {
             second.start();
-            await().atMost(Duration.ofSeconds(10))
-                    .until(() -> second.require(Configured.ANN, id).state().status() == State.Status.COMPLETED);
+            await().until(() -> second.require(Configured.ANN, id).state().status() == State.Status.COMPLETED);
         }
 
         assertThat(keys).containsExactly(id + "/1");

@@ -25,6 +25,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Library;
@@ -71,7 +72,7 @@ final class Configured implements AutoCloseable {
                 targets,
                 authorizer,
                 Clock.systemUTC(),
-                TransactionSettings.DEFAULT);
+                TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT));
         transactions.start();
         put(TargetId.SYSTEM, "/system/targets/target[name=acme]", "{\"model\": \"aether\", \"version\": \"2.1.0\"}");
     }

@@ -26,6 +26,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.testing.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -103,7 +104,9 @@ public final class TestServer implements AutoCloseable {
         this.service = start(settings);
     }
 
-    private TransactionService start(TransactionSettings settings) {
+    private TransactionService start(TransactionSettings given) {
+        boolean hasOwnTimeout = !given.commitTimeout().equals(TransactionSettings.DEFAULT.commitTimeout());
+        TransactionSettings settings = hasOwnTimeout ? given : given.withCommitTimeout(Timeouts.COMMIT);
         var started = new TransactionService(store, models, plugins, targets, authorizer, Clock.systemUTC(), settings);
         try {
             started.start(checkpoints, () -> held.get());

@@ -111,7 +111,7 @@ class DeletedBeginningTest {
 
         Node(Path data) throws IOException {
             store = RaftConfigStore.open(
-                    RaftSettings.singleNode(data, TestKey.KEY).withBounds(WriterProcess.SMALL_FILES));
+                    TestSettings.singleNode(data, TestKey.KEY).withBounds(WriterProcess.SMALL_FILES));
             checkpoints = new CheckpointFolder(data.resolve("checkpoints"), TestKey.KEY, 20);
             service = new TransactionService(
                     store,

@@ -21,7 +21,7 @@ class RaftConfigStoreTest implements ConfigStoreContract {
     void open() {
         var smallFiles = new RaftSettings.Bounds(16 * 1024, 64 * 1024, 1024 * 1024, 8);
         store = RaftConfigStore.open(
-                RaftSettings.singleNode(folder, TestKey.KEY).withBounds(smallFiles));
+                TestSettings.singleNode(folder, TestKey.KEY).withBounds(smallFiles));
     }
 
     @AfterEach

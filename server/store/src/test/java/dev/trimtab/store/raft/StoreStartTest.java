@@ -14,7 +14,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -58,7 +57,7 @@ class StoreStartTest {
         byte[] log = Files.readAllBytes(segment());
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> RaftConfigStore.open(RaftSettings.singleNode(folder, DataKey.random())))
+                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(folder, DataKey.random())))
                 .withMessageContaining("is encrypted with another key");
 
         assertThat(segment()).hasBinaryContent(log);
@@ -79,7 +78,7 @@ class StoreStartTest {
         Path file = Files.writeString(folder.resolve("file"), "");
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> RaftConfigStore.open(RaftSettings.singleNode(file, TestKey.KEY)))
+                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(file, TestKey.KEY)))
                 .withMessageContaining("cannot be written");
     }
 
@@ -92,7 +91,7 @@ class StoreStartTest {
                 .isFalse();
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> RaftConfigStore.open(RaftSettings.singleNode(readOnly, TestKey.KEY)))
+                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(readOnly, TestKey.KEY)))
                 .withMessageContaining("cannot be written: permission denied");
     }
 
@@ -263,8 +262,6 @@ class StoreStartTest {
     }
 
     private RaftConfigStore open(RaftSettings.Bounds bounds) {
-        return RaftConfigStore.open(RaftSettings.singleNode(folder, TestKey.KEY)
-                .withBounds(bounds)
-                .withTimeouts(Duration.ofSeconds(20), Duration.ofSeconds(5)));
+        return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY).withBounds(bounds));
     }
 }

@@ -23,7 +23,7 @@ final class WriterProcess {
         var out = new PrintStream(System.out, true);
         long untilDeletion = Long.parseLong(arguments[1]);
         try (var store = RaftConfigStore.open(
-                RaftSettings.singleNode(Path.of(arguments[0]), TestKey.KEY).withBounds(SMALL_FILES))) {
+                TestSettings.singleNode(Path.of(arguments[0]), TestKey.KEY).withBounds(SMALL_FILES))) {
             out.println("open " + store.lastIndex());
             while (true) {
                 if (--untilDeletion == 0) {
