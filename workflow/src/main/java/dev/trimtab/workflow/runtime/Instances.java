@@ -1,7 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
 import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.Proposal;
+import dev.trimtab.core.store.Append;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -249,6 +249,6 @@ public final class Instances {
 
     /** Changes records; false if one of them is not as it was. */
     public boolean commit(List<RecordChange> changes) {
-        return store.commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
+        return store.commit(List.of(Append.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
     }
 }
