@@ -1,12 +1,12 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.Append;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;

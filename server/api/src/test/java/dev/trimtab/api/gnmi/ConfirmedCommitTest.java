@@ -1,10 +1,10 @@
 package dev.trimtab.api.gnmi;
 
-import static java.util.Objects.requireNonNull;
 import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.path;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
 import static dev.trimtab.api.gnmi.Refusals.refused;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
