@@ -8,7 +8,6 @@ import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.store.Table;
