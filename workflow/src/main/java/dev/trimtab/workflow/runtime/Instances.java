@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
+import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Proposal;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.store.Table;
@@ -249,6 +249,6 @@ public final class Instances {
 
     /** Changes records; false if one of them is not as it was. */
     public boolean commit(List<RecordChange> changes) {
-        return store.commit(List.of(Proposal.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
+        return store.commit(List.of(Append.ofRecords(changes))).getFirst() instanceof CommitOutcome.Committed;
     }
 }

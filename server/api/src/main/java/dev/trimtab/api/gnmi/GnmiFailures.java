@@ -9,6 +9,7 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import dev.trimtab.codec.CodecException;
 import dev.trimtab.codec.UnsupportedValueException;
+import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -35,12 +36,12 @@ final class GnmiFailures {
 
     /** The answer of Get and Subscribe: a node that the model does not have is not implemented (gNMI 0.10, section 3.3.4). */
     static StatusRuntimeException ofRead(RuntimeException thrown) {
-        return answer(failure(thrown), Code.UNIMPLEMENTED);
+        return answer(thrown, Code.UNIMPLEMENTED);
     }
 
     /** The answer of Set: a node that the model does not have is not found (section 3.4.7). */
     static StatusRuntimeException ofSet(RuntimeException thrown) {
-        return answer(failure(thrown), Code.NOT_FOUND);
+        return answer(thrown, Code.NOT_FOUND);
     }
 
     /** What was thrown, in the words of the domain; what nobody expected is a defect of ours. */
@@ -57,7 +58,8 @@ final class GnmiFailures {
         return String.valueOf(thrown.getMessage());
     }
 
-    private static StatusRuntimeException answer(Failure failure, Code unknownNode) {
+    private static StatusRuntimeException answer(RuntimeException thrown, Code unknownNode) {
+        Failure failure = failure(thrown);
         if (failure instanceof Failure.Internal(String reference, Throwable detail)) {
             log.atError().setCause(detail).addKeyValue("reference", reference).log("a gNMI request met a defect");
         }
@@ -65,6 +67,10 @@ final class GnmiFailures {
                 .setCode(code(failure, unknownNode).getNumber())
                 .setMessage(StatusBounds.text(failure.message()));
         details(failure).forEach(detail -> status.addDetails(Any.pack(detail)));
+        if (thrown instanceof BlockedException blocked) {
+            status.addDetails(
+                    Any.pack(info("BLOCKED", Map.of("check", blocked.check().word()))));
+        }
         return StatusProto.toStatusRuntimeException(status.build());
     }
 

@@ -4,9 +4,12 @@ import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.path;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
 import static dev.trimtab.api.gnmi.Refusals.refused;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.google.rpc.ErrorInfo;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.model.TargetId;
@@ -20,6 +23,7 @@ import dev.trimtab.proto.gnmi.ext.CommitSetRollbackDuration;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -122,6 +126,17 @@ class ConfirmedCommitTest extends GnmiTest {
         refused(Code.FAILED_PRECONDITION, () -> client.delete("system", "/system/targets/target[name=" + target + "]"));
         client.update(client.target(), "/box/size", "5");
         assertThat(pending().orElseThrow().id()).isEqualTo("c");
+    }
+
+    @Test
+    void lockIsNamedForPrograms() throws Exception {
+        name("new", begin("c"));
+
+        var status = StatusProto.fromThrowable(catchThrowable(() -> client.update(target, "/box/size", "5")));
+
+        ErrorInfo info = requireNonNull(status).getDetails(0).unpack(ErrorInfo.class);
+        assertThat(info.getReason()).isEqualTo("BLOCKED");
+        assertThat(info.getMetadataMap()).containsEntry("check", "lock");
     }
 
     @Test

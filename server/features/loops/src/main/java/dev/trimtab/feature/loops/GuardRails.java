@@ -5,19 +5,16 @@ import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.changeset.ChangeSet;
-import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.core.changerequest.Filing;
+import dev.trimtab.core.changeset.SubmittedSets;
 import dev.trimtab.core.command.Check;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -33,10 +30,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** Keeps each loop's changes inside its rules, and holds a loop off the leaves that others change. Thread-safe. See ADR 62. */
+/** Keeps each loop's changes inside its rules, and keeps a loop off the leaves that others change. Thread-safe. See ADR 62. */
 final class GuardRails implements AdmissionCheck {
-    /** A hold that is younger is not written again, so that many writes of one leaf cost few records. */
-    private static final Duration HOLD_PRECISION = Duration.ofSeconds(1);
+    /** A back-off that is younger is not written again, so that many writes of one leaf cost few records. */
+    private static final Duration BACK_OFF_PRECISION = Duration.ofSeconds(1);
 
     /** How long a commit of a loop may wait for its confirmation, and so keep people out. */
     private static final Duration LOCK_MAX = Duration.ofMinutes(10);
@@ -44,36 +41,19 @@ final class GuardRails implements AdmissionCheck {
     private final SystemSection<SortedMap<String, Loop>> section;
     private final MarkStore marks;
     private final Targets targets;
-    private final ChangeSets changeSets;
+    private final Filing filing;
     private final Refusals refusals;
-
-    /** Diverts the change of a loop that only proposes to its reviewers. */
-    private record ToReviewers(ChangeSets changeSets, Loop loop, List<LeafChange> changes) implements Diversion {
-        @Override
-        public String describe() {
-            return "loop " + loop.name() + " only proposes, so the change waits for a reviewer";
-        }
-
-        @Override
-        public FailureException carryOut(Command command) {
-            ChangeSet set = changeSets.propose(
-                    command.principal(),
-                    command.comment(),
-                    changes.stream().map(LeafChange::operation).toList());
-            return new Failure.Proposed(loop.name(), set.id()).asException();
-        }
-    }
 
     GuardRails(
             SystemSection<SortedMap<String, Loop>> section,
             MarkStore marks,
             Targets targets,
-            ChangeSets changeSets,
+            Filing filing,
             Refusals refusals) {
         this.section = section;
         this.marks = marks;
         this.targets = targets;
-        this.changeSets = changeSets;
+        this.filing = filing;
         this.refusals = refusals;
     }
 
@@ -128,34 +108,34 @@ final class GuardRails implements AdmissionCheck {
         if (write.command().dryRun()) {
             return Verdict.ALLOW;
         }
-        List<RecordChange> holds = new ArrayList<>();
+        List<RecordChange> backOffs = new ArrayList<>();
         for (Loop loop : loops.values()) {
             write.parts().forEach((target, part) -> {
                 if (loop.targets().contains(target)) {
-                    hold(loop, part, write).ifPresent(holds::add);
+                    backOff(loop, part, write).ifPresent(backOffs::add);
                 }
             });
         }
-        return new Verdict.Allow(holds);
+        return new Verdict.Allow(backOffs);
     }
 
     /** To commit the loop's own proposal is to agree with it. */
-    private Optional<RecordChange> hold(Loop loop, Candidate.Part part, Write write) {
+    private Optional<RecordChange> backOff(Loop loop, Candidate.Part part, Write write) {
         Set<Path> places = part.edits().stream()
                 .map(Edit::path)
                 .filter(path ->
                         loop.rules().stream().anyMatch(rule -> rule.leaves().overlaps(path)))
                 .collect(Collectors.toSet());
-        if (places.isEmpty() || loop.hold().isZero() || ChangeSets.commitsProposal(write.command(), loop.name())) {
+        if (places.isEmpty() || loop.hold().isZero() || SubmittedSets.isCommittedBy(write.command(), loop.name())) {
             return Optional.empty();
         }
-        Marks holds = marks.holds(loop, part.tree().target());
+        Marks backOffs = marks.holds(loop, part.tree().target());
         places.removeIf(place ->
-                holds.covering(place, write.time().minus(HOLD_PRECISION)).isPresent());
+                backOffs.covering(place, write.time().minus(BACK_OFF_PRECISION)).isPresent());
         return places.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        marks.add(holds, places, write.command().principal().subject(), write.time(), loop.hold()));
+                        marks.add(backOffs, places, write.command().principal().subject(), write.time(), loop.hold()));
     }
 
     private Verdict ofLoop(Loop loop, Write write) {
@@ -168,7 +148,7 @@ final class GuardRails implements AdmissionCheck {
             check(loop, target, changes, write).ifPresent(records::add);
         });
         return loop.mode() == Loop.Mode.PROPOSE
-                ? new Verdict.Divert(new ToReviewers(changeSets, loop, all))
+                ? filing.refer(write, all.stream().map(LeafChange::operation).toList())
                 : new Verdict.Allow(records);
     }
 
@@ -195,23 +175,23 @@ final class GuardRails implements AdmissionCheck {
 
     /** Returns the record that notes the changes, if a rule limits how often they are made. */
     private Optional<RecordChange> check(Loop loop, TargetId target, List<LeafChange> changes, Write write) {
-        // First the tree, then the holds: a change that the tree shows has its hold in the store.
+        // First the tree, then the back-offs: a change that the tree shows has its back-off in the store.
         TargetSnapshot committed = targets.require(target).snapshot();
-        Marks holds = marks.holds(loop, target);
+        Marks backOffs = marks.holds(loop, target);
         Marks writes = marks.writes(loop, target);
         Instant now = write.time();
         Set<Path> timed = new HashSet<>();
         for (LeafChange change : changes) {
             if (!write.command().dryRun() && !change.startsFrom(committed)) {
-                throw new RecordChangedException(holds.key());
+                throw new RecordChangedException(backOffs.key());
             }
             Path leaf = change.path();
             Rule rule = loop.ruleOf(target, leaf).orElseThrow();
-            holds.covering(leaf, now.minus(loop.hold())).ifPresent(mark -> {
+            backOffs.covering(leaf, now.minus(loop.hold())).ifPresent(mark -> {
                 throw loop.refusal(
                         "held",
                         rule.name(),
-                        mark.by() + " has changed " + leaf + ", which holds the loop off until "
+                        mark.by() + " has changed " + leaf + ", so the loop backs off until "
                                 + until(mark, loop.hold()));
             });
             loop.stops().forEach(stop -> stop.check(loop, target, leaf, targets));

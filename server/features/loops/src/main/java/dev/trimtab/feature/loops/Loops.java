@@ -5,6 +5,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.controller.Controller;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
@@ -36,31 +38,36 @@ public final class Loops {
     private final Targets targets;
     private final Authorizer authorizer;
     private final ChangeSets changeSets;
+    private final ChangeRequests requests;
     private final InstantSource clock;
     private final Refusals refusals;
 
     /** A place that a loop must leave alone, because somebody has changed it. */
-    public record Hold(TargetId target, Path path, String by, Instant until) {}
+    public record BackOff(TargetId target, Path path, String by, Instant until) {}
 
     public Loops(
-            RecordStore store, Targets targets, Authorizer authorizer, ChangeSets changeSets, InstantSource clock) {
+            RecordStore store,
+            Targets targets,
+            Authorizer authorizer,
+            ChangeSets changeSets,
+            ChangeRequests requests,
+            InstantSource clock) {
         this.section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "loops", Loop::parseAll);
         this.store = store;
         this.marks = new MarkStore(store);
         this.targets = targets;
         this.authorizer = authorizer;
         this.changeSets = changeSets;
+        this.requests = requests;
         this.clock = clock;
         this.refusals = new Refusals(clock);
     }
 
     /** Puts the guard rails in force, and lets reviewers at the proposals. Called once, before any request. */
     List<AdmissionCheck> guard() {
-        changeSets.shareProposals(principal -> all().stream()
-                .filter(loop -> loop.isReviewedBy(principal))
-                .map(Loop::name)
-                .toList());
-        return List.of(new LoopSettings(section), new GuardRails(section, marks, targets, changeSets, refusals));
+        requests.provide(
+                author -> Optional.ofNullable(section.in(targets).get(author)).map(loop -> loop::isReviewedBy));
+        return List.of(new LoopSettings(section), new GuardRails(section, marks, targets, requests.filing(), refusals));
     }
 
     /** Removes what is kept of loops that are gone. */
@@ -98,20 +105,20 @@ public final class Loops {
                 .orElseThrow(() -> new Failure.NotFound("loop " + name + " does not exist").asException());
     }
 
-    /** The holds that are in force, at places that {@code principal} may read. */
-    public List<Hold> holds(Principal principal, Loop loop) {
-        List<Hold> holds = new ArrayList<>();
+    /** The back-offs that are in force, at places that {@code principal} may read. */
+    public List<BackOff> backOffs(Principal principal, Loop loop) {
+        List<BackOff> backOffs = new ArrayList<>();
         for (TargetId target : new TreeSet<>(loop.targets())) {
             PolicyDecision reader = authorizer.decide(principal, Action.READ, target);
             marks.holds(loop, target).after(clock.instant().minus(loop.hold())).stream()
                     .filter(mark -> reader.access(mark.path()) != PolicyDecision.Access.NONE)
-                    .forEach(mark -> holds.add(
-                            new Hold(target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
+                    .forEach(mark -> backOffs.add(new BackOff(
+                            target, mark.path(), mark.by(), mark.time().plus(loop.hold()))));
         }
-        return holds;
+        return backOffs;
     }
 
-    /** Ends all holds of a loop. It is for those who may change its entry in {@code system}, and never for a loop. */
+    /** Ends all back-offs of a loop. It is for those who may change its entry in {@code system}, and never for a loop. */
     public void release(Principal principal, Loop loop) {
         if (isLoop(principal)
                 || !authorizer
@@ -146,11 +153,19 @@ public final class Loops {
 
     /** What waits for {@code principal} to review it. */
     public List<ChangeSet> proposals(Principal principal, Loop loop) {
-        return loop.isReviewedBy(principal) ? changeSets.proposals(principal, loop.name()) : List.of();
+        return requests.submittedBy(loop.name(), principal).stream()
+                .filter(ChangeRequests.View::mayDecide)
+                .flatMap(view -> changeSets.find(principal, view.request().id()).stream())
+                .toList();
+    }
+
+    /** How many proposals wait that {@code principal} may see. */
+    public int waiting(Principal principal, Loop loop) {
+        return requests.submittedBy(loop.name(), principal).size();
     }
 
     /** How many proposals wait. */
     public int waiting(Loop loop) {
-        return changeSets.waiting(loop.name());
+        return changeSets.submitted().of(loop.name()).size();
     }
 }
