@@ -84,7 +84,7 @@ public final class Filing {
                 requests.remove(requests.stored(earlier));
             }
         }
-        requests.makeRoom(author, set.bytes());
+        requests.makeRoom(author, set.bytes(), true);
         sets.add(author, set);
         return set.id();
     }

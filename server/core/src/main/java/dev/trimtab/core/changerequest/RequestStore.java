@@ -216,15 +216,19 @@ final class RequestStore {
     void add(ChangeRequest request, Map<TargetId, TargetChange> changes) {
         byte[] difference = TransactionCodec.encode(
                 new Transaction(0, request.created(), request.author(), "", IdempotencyKey.NONE, changes));
-        makeRoom(request.author(), difference.length);
+        makeRoom(request.author(), difference.length, false);
         if (!store.change(
                 List.of(requests.creation(request.id(), request), differences.creation(request.id(), difference)))) {
             throw new IllegalStateException("there is a request " + request.id() + " already");
         }
     }
 
-    /** Refuses one more request that is beyond the bounds. Those that have ended make room for it, the oldest first. */
-    void makeRoom(String author, int bytes) {
+    /**
+     * Refuses one more request that is beyond the bounds. Those that have ended make room for it, the oldest first.
+     *
+     * @param isProposal proposals have a room of their own, so that loops cannot keep people from asking
+     */
+    void makeRoom(String author, int bytes, boolean isProposal) {
         if (bytes > BYTES_MAX) {
             throw ChangeRequests.precondition("the difference has " + bytes + " bytes, and a change request at most "
                     + BYTES_MAX + "; change less at once");
@@ -240,24 +244,23 @@ final class RequestStore {
         }
         for (Stored oldest : all.reversed()) {
             boolean isOld = oldest.request().created().plus(KEPT).isBefore(clock.instant());
-            if (!isOld && hasRoomFor(bytes)) {
+            if (!isOld && hasRoomFor(bytes, isProposal)) {
                 break;
             }
-            if (!oldest.status().isOpen()) {
+            if (!isProposal && !oldest.status().isOpen()) {
                 remove(oldest);
             }
         }
-        if (!hasRoomFor(bytes)) {
+        if (!hasRoomFor(bytes, isProposal)) {
             throw full("there are at most " + COUNT_MAX + " open change requests, with " + BYTES_TOGETHER_MAX
                     + " bytes together; some have to be committed, rejected or withdrawn first");
         }
     }
 
-    private boolean hasRoomFor(int bytes) {
-        List<StoredRecord> all = Stream.concat(
-                        differences.rows().stream().map(Table.Row::record),
-                        changeSets.submitted().all().stream().map(Submitted::record))
-                .toList();
+    private boolean hasRoomFor(int bytes, boolean isProposal) {
+        List<StoredRecord> all = isProposal
+                ? changeSets.submitted().all().stream().map(Submitted::record).toList()
+                : differences.rows().stream().map(Table.Row::record).toList();
         return all.size() < COUNT_MAX
                 && all.stream().mapToLong(record -> record.value().length).sum() + bytes <= BYTES_TOGETHER_MAX;
     }

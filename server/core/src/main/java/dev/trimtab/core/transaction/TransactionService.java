@@ -275,6 +275,7 @@ public final class TransactionService implements AutoCloseable {
             return withVisibleEffects(
                     dryRun, carryOut(dryRun, rights.check(dryRun), IdempotencyKey.NONE, () -> false, new Stopwatch()));
         } catch (FailureException e) {
+            audit.failed(dryRun, AuditEvent.Action.CHANGE, e.failure(), rights.isHidden(dryRun));
             throw failures.of(command.principal(), e);
         }
     }
