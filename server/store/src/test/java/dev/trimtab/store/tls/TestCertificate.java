@@ -32,7 +32,7 @@ public record TestCertificate(Path certificate, Path key) {
         return make(folder, name, "CN=" + name, "+0d");
     }
 
-    /** @param start when it begins to be valid, for two days; as keytool writes it */
+    /** Valid for two days from {@code start}, which is as keytool writes it. */
     public static TestCertificate make(Path folder, String name, String subject, String start) throws Exception {
         Path store = folder.resolve(name + ".p12");
         keytool(

@@ -30,7 +30,7 @@ public final class OtherVersionWrites {
         this.changes = changes;
     }
 
-    /** @param versions those that the operations on some targets are written for */
+    /** Commits a request whose operations on some targets are written for other {@code versions}. */
     public CommitResult commit(Changes.Request request, Map<TargetId, ModelId> versions) {
         if (versions.isEmpty()) {
             return changes.commit(request);
