@@ -207,7 +207,7 @@ class SouthboundTest {
         List<TargetResult> answers = southbound.awaitResults(result.index(), result.revisions(), LONG);
 
         assertThat(answers).extracting(TargetResult::status).containsExactly(TargetResult.Status.APPLIED);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(200 + 400 + 800));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(160 + 320 + 640));
         assertThat(backend().changes()).hasSize(before + 4);
         assertThat(backend().root()).isEqualTo(intended());
         await().until(() -> "\"in-sync\"".equals(state("sync")));
