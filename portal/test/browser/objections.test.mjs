@@ -86,11 +86,11 @@ it('tells that Git owns a value, at no field, and checks again when asked', asyn
 it('says that a commit goes to a branch, and then to which', async () => {
   const page = await review('proposing');
   await page.getByText('This goes to a branch in Git').waitFor();
-  await page.getByRole('button', { name: 'Propose as a branch' }).click();
+  await page.getByRole('button', { name: 'Push as a branch' }).click();
 
-  const [, branch] = /on the branch (\S+)/.exec(await page.getByText('This is proposed on the branch').innerText());
+  const [, branch] = /on the branch (\S+)\. /.exec(await page.getByText('This is now on the branch').innerText());
   assert.ok(git('proposing', 'branch').includes(branch));
-  assert.ok(await page.getByRole('button', { name: 'Propose as a branch' }).isDisabled());
+  assert.ok(await page.getByRole('button', { name: 'Push as a branch' }).isDisabled());
   await look(portal, page, 'a change for a branch');
 });
 

@@ -13,6 +13,7 @@ interface Body {
   violations?: Violation[];
   conflicts?: Conflict[];
   approval?: string;
+  branch?: string;
 }
 
 /** Why a request failed, as the server says it (RFC 9457); `docs/rest.md` lists the types. */
@@ -23,6 +24,8 @@ export class Problem extends Error {
   readonly conflicts: Conflict[];
   /** The request for approval that the change waits as. */
   readonly approval?: string;
+  /** The branch in Git that the change has gone to. */
+  readonly branch?: string;
 
   constructor(
     readonly status: number,
@@ -34,6 +37,7 @@ export class Problem extends Error {
     this.violations = body.violations ?? [];
     this.conflicts = body.conflicts ?? [];
     this.approval = body.approval;
+    this.branch = body.branch;
   }
 
   static async of(response: Response): Promise<Problem> {

@@ -57,9 +57,9 @@ export class ChangesPage {
   protected readonly isForBranch = computed(() => this.findings().diversion?.check === 'ownership');
   /** Who has to approve it; empty if nobody has to, or if it goes to a branch first. */
   protected readonly approvers = computed(() => (this.isForBranch() ? '' : approvers(this.shown()?.approvalRules ?? [])));
-  protected readonly action = computed(() => (this.isForBranch() ? 'Propose as a branch' : this.approvers() ? 'Request approval' : 'Commit'));
+  protected readonly action = computed(() => (this.isForBranch() ? 'Push as a branch' : this.approvers() ? 'Request approval' : 'Commit'));
   /** Which branch these very changes went to, as a sentence. */
-  protected readonly proposed = linkedSignal({ source: this.basket.changes, computation: () => '' });
+  protected readonly pushed = linkedSignal({ source: this.basket.changes, computation: () => '' });
   protected readonly checkAgain = renewal(this.review);
 
   constructor() {
@@ -95,9 +95,9 @@ export class ChangesPage {
         await this.router.navigate(transaction ? ['/history', transaction] : ['/']);
       } catch (error) {
         // The server answers with a refusal also when it has pushed the branch.
-        const branch = /; it is (proposed on the branch .*)/.exec(Problem.from(error).message);
+        const { branch } = Problem.from(error);
         if (!branch) throw error;
-        this.proposed.set(`This is ${branch[1]}.`);
+        this.pushed.set(`This is now on the branch ${branch}.`);
       }
     });
   }

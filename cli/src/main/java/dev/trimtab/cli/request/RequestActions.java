@@ -78,8 +78,14 @@ final class RequestActions {
             lines.add("request   " + Plain.of(request.path("id")) + ", " + Plain.of(request.path("status"))
                     + (request.has("transaction") ? " as transaction " + Plain.of(request.path("transaction")) : ""));
             lines.add(("author    " + Plain.of(request.path("author")) + " " + Plain.time(request.path("created")) + " "
-                            + Plain.of(request.path("comment")))
+                            + RequestsCommand.subject(request))
                     .strip());
+            request.path("comment")
+                    .asText()
+                    .lines()
+                    .skip(1)
+                    .filter(line -> !line.isBlank())
+                    .forEach(line -> lines.add("          " + Plain.safe(line)));
             for (JsonNode rule : request.path("rules")) {
                 lines.add("needs     " + RequestsCommand.joined(rule.path("groups"), " or ") + " (rule "
                         + Plain.of(rule.path("name")) + ")");

@@ -101,12 +101,17 @@ public abstract class RequestsCommand implements Callable<Integer> {
                             Plain.of(request.path("author")),
                             joined(request.path("targets"), ", "),
                             Plain.time(request.path("created")),
-                            Plain.of(request.path("comment"))));
+                            RequestsCommand.subject(request)));
                 }
             }
             output.print(document, table::lines);
             return ExitCode.OK;
         }
+    }
+
+    /** The first line of a request's comment, which may be the message of a commit. */
+    static String subject(JsonNode request) {
+        return Plain.safe(request.path("comment").asText().lines().findFirst().orElse(""));
     }
 
     static String joined(JsonNode texts, String between) {

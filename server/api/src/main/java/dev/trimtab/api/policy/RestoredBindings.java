@@ -17,6 +17,7 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
 /**
- * A recovery brings role bindings back, but no accounts. So an account with a name in them may be somebody else's, and gets their roles only
+ * A recovery brings role bindings back, but no accounts; an undo or a commit in Git can bring back the name of a removed one. So an account with a name in them may be somebody else's, and gets their roles only
  * if an administrator asks for that. Thread-safe.
  */
 public record RestoredBindings(RecordStore store, Targets targets) {
@@ -77,12 +78,18 @@ public record RestoredBindings(RecordStore store, Targets targets) {
         return table().change(Table.ONLY, fits ? List.copyOf(names) : List.of(ALL));
     }
 
+    /** What remembers the name of an account that is being removed, if bindings have it. */
+    public Optional<RecordChange> removing(String account) {
+        Set<String> names = recorded();
+        return users().containsKey(account) && names.add(account) ? Optional.of(recording(names)) : Optional.empty();
+    }
+
     /** Refuses a new account that would get restored bindings. */
     public void refuseHeir(String account) {
         Set<String> names = recorded();
         List<String> bindings = names.contains(account) || names.contains(ALL) ? users().get(account) : null;
         if (bindings != null) {
-            throw new Failure.FailedPrecondition("a recovery has restored bindings that name '" + account + "': "
+            throw new Failure.FailedPrecondition("bindings name an earlier account '" + account + "': "
                             + some(bindings) + ". If the account is for the same person or program as before, give"
                             + " --inherit-bindings (REST: inheritBindings); otherwise take the name out of them first")
                     .asException();

@@ -1,6 +1,6 @@
 package dev.trimtab.core.admission;
 
-import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -12,12 +12,12 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -44,30 +44,68 @@ record RulePathCheck(Models models, Function<@Nullable NormalizedNode, List<Rule
         if (!write.changesSystem()) {
             return Verdict.ALLOW;
         }
-        Supplier<List<RulePaths>> unchanged = Suppliers.memoize(() -> unchanged(write));
+        SortedMap<TargetId, Write.ModelChange> changes = write.modelChanges();
+        changes.values()
+                .removeIf(change -> change.before().isEmpty() || change.after().isEmpty());
+        if (changes.isEmpty()) {
+            return Verdict.ALLOW;
+        }
+        Map<String, Set<Path>> before = new HashMap<>();
+        others.apply(write.system()).forEach(rule -> before.put(rule.name(), rule.paths()));
         List<Violation> violations = new ArrayList<>();
-        write.modelChanges().forEach((target, change) -> {
-            LoadedModel from = change.before()
-                    .flatMap(models::find)
-                    .map(ServedModel::model)
-                    .orElse(null);
-            LoadedModel to = change.after().flatMap(_ -> write.model(target)).orElse(null);
-            if (from != null && to != null) {
-                unchanged.get().stream()
-                        .filter(rule -> rule.isFor().test(target, from.id()))
-                        .forEach(rule -> violations.addAll(violations(rule, target, from, to)));
+        for (RulePaths rule : others.apply(write.systemAfter())) {
+            Set<Path> old = before.getOrDefault(rule.name(), Set.of());
+            if (write.command().isUndo() && !rule.guards()) {
+                continue; // an undo cannot change a rule, and loses only what the migration has brought
             }
-        });
+            if (old.equals(rule.paths())) {
+                changes.forEach((target, change) -> violations.addAll(ofUnchanged(rule, target, change, write)));
+            } else {
+                violations.addAll(ofChanged(rule, Sets.difference(old, rule.paths()), changes.keySet(), write));
+            }
+        }
         return Verdict.ofSettings(violations);
     }
 
-    private List<RulePaths> unchanged(Write write) {
-        Set<Map.Entry<String, Set<Path>>> before = others.apply(write.system()).stream()
-                .map(rule -> Map.entry(rule.name(), rule.paths()))
-                .collect(Collectors.toSet());
-        return others.apply(write.systemAfter()).stream()
-                .filter(rule -> before.contains(Map.entry(rule.name(), rule.paths())))
+    private List<Violation> ofUnchanged(RulePaths rule, TargetId target, Write.ModelChange change, Write write) {
+        LoadedModel from =
+                change.before().flatMap(models::find).map(ServedModel::model).orElse(null);
+        LoadedModel to = write.model(target).orElse(null);
+        return from != null && to != null && rule.isFor().test(target, from.id())
+                ? violations(rule, target, from, to)
+                : List.of();
+    }
+
+    /** A rule that is changed for the new model must keep its paths for the targets that stay with the old one. */
+    private static List<Violation> ofChanged(RulePaths rule, Set<Path> dropped, Set<TargetId> migrated, Write write) {
+        List<LoadedModel> next = migrated.stream()
+                .flatMap(target -> write.model(target).stream())
+                .distinct()
                 .toList();
+        List<Violation> violations = new ArrayList<>();
+        for (Path path : dropped) {
+            if (next.stream().noneMatch(model -> has(model, path))) {
+                write.targets().all().stream()
+                        .filter(view -> !migrated.contains(view.snapshot().target())
+                                && rule.isFor()
+                                        .test(
+                                                view.snapshot().target(),
+                                                view.model().id())
+                                && has(view.model(), path))
+                        .findFirst()
+                        .ifPresent(view -> violations.add(violation(
+                                rule,
+                                path,
+                                "is for target " + view.snapshot().target() + " too, which stays with "
+                                        + view.model().id() + "; keep " + path + " beside the new path")));
+            }
+        }
+        return violations;
+    }
+
+    private static Violation violation(RulePaths rule, Path path, String problem) {
+        return new Violation(
+                rule.entry(), "rule-path", path.toString(), rule.name() + " " + problem, "rule-without-effect");
     }
 
     private static List<Violation> violations(RulePaths rule, TargetId target, LoadedModel from, LoadedModel to) {
@@ -76,13 +114,11 @@ record RulePathCheck(Models models, Function<@Nullable NormalizedNode, List<Rule
             return List.of();
         }
         return lost.stream()
-                .map(path -> new Violation(
-                        rule.entry(),
-                        "rule-path",
-                        path.toString(),
-                        rule.name() + " names " + path + ", which target " + target + " would not have in " + to.id()
-                                + "; change its paths in the same transaction",
-                        "rule-without-effect"))
+                .map(path -> violation(
+                        rule,
+                        path,
+                        "names " + path + ", which target " + target + " would not have in " + to.id()
+                                + "; give it the paths of that version first, or in the same transaction"))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.trimtab.core.admission;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.candidate.Guesses;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.LeafPattern;

@@ -1,10 +1,13 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.plugin.Plugin;
@@ -32,6 +35,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -48,6 +52,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 public final class CandidateBuilder {
     private final WorkingTrees trees;
     private final Plugins plugins;
+    private final Authorizer authorizer;
     private final PendingCommand pending;
     private final Base systemBase;
     private final List<Violation> violations = new ArrayList<>();
@@ -67,6 +72,7 @@ public final class CandidateBuilder {
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending, Mistakes mistakes) {
         this.trees = trees;
         this.plugins = catalogs.plugins();
+        this.authorizer = catalogs.authorizer();
         this.pending = pending;
         this.mistakes = mistakes;
         this.systemBase = trees.require(TargetId.SYSTEM).ground().base();
@@ -289,8 +295,27 @@ public final class CandidateBuilder {
                 tip,
                 indexes,
                 TreeEdits.edits(tree.served().model(), tip),
-                targets.migrating(tree.target()).map(CatalogChanges.Migrating::migrated),
+                targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
                 pending.command().dryRun() ? 0 : TreeFootprint.octets(tip));
+    }
+
+    /** Whoever reviews a migration must see what else the command changes. What it leaves as it is must not confirm a guess. */
+    private Migrated migrated(CatalogChanges.Migrating begun, WorkingTree tree, DataTreeCandidateTip tip) {
+        LoadedModel model = tree.served().model();
+        Command command = pending.command();
+        List<Operation> own = command.operations().stream()
+                .filter(one -> one.target().equals(tree.target()))
+                .toList();
+        if (own.isEmpty()) {
+            return begun.migrated();
+        }
+        NormalizedNode after =
+                Objects.requireNonNullElse(tip.getRootNode().dataAfter(), CatalogChanges.emptyRoot(tree.served()));
+        return begun.root().isEmpty()
+                        || !Guesses.of(authorizer, command, tree.target(), model)
+                                .isEmpty()
+                ? begun.migrated().with(List.of(), true)
+                : begun.migrated().with(TreeEdits.edits(model, begun.root(), after), false);
     }
 
     private void failIfInvalid(TargetId target) {

@@ -184,7 +184,7 @@ final class CatalogChanges {
         });
     }
 
-    private static ContainerNode emptyRoot(ServedModel served) {
+    static ContainerNode emptyRoot(ServedModel served) {
         return ImmutableNodes.newContainerBuilder()
                 .withNodeIdentifier(served.model().root().id())
                 .build();
@@ -199,7 +199,7 @@ final class CatalogChanges {
         LoadedModel from = existing.served().model();
         JsonWriter.Options options = JsonWriter.Options.STRICT.withAnnotations();
         byte[] config = JsonWriter.write(from.root(), before, options, Visibility.ALL);
-        var migrated = new Migrated(from.id(), new String(config, StandardCharsets.UTF_8), notes);
+        var migrated = new Migrated(from.id(), new String(config, StandardCharsets.UTF_8), notes, List.of(), false);
         fresh.put(existing.target(), trees.fresh(existing.target(), to));
         migrating.put(existing.target(), new Migrating(root, migrated));
     }

@@ -2,9 +2,9 @@ package dev.trimtab.core.changerequest;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import dev.trimtab.core.admission.Guesses;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.candidate.Guesses;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;

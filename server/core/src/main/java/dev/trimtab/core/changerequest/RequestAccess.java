@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Who sees a change request, and who decides on it. It is seen by its author, and by whoever may read all of its difference. */
 record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequests.Reviewers reviewers) {
@@ -27,7 +28,7 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
     Optional<View> view(Principal principal, Stored stored) {
         ChangeRequest request = stored.request();
         boolean isEnded = stored.status() == Status.COMMITTED;
-        if (request.madeBy(principal)) {
+        if (request.madeBy(principal) && knowsTargets(principal, request)) {
             return Optional.of(new View(request, stored.status(), false, !isEnded));
         }
         if (!mayDoAll(principal, Action.READ, stored)) {
@@ -48,6 +49,15 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
                 stored.status(),
                 stored.status().isOpen() && (isReviewer || standsIn),
                 !isEnded && isReviewer && !request.isByPerson()));
+    }
+
+    /** The name may be that of a removed account. */
+    private boolean knowsTargets(Principal principal, ChangeRequest request) {
+        return request.targets().stream()
+                .map(TargetId::new)
+                .anyMatch(target -> Stream.of(Action.READ, Action.WRITE)
+                        .anyMatch(action ->
+                                authorizer.decide(principal, action, target).allowsAnything()));
     }
 
     private boolean mayDoAll(Principal principal, Action action, Stored stored) {

@@ -8,10 +8,22 @@ public class BlockedException extends FailureException {
     private static final long serialVersionUID = 1;
 
     private final Check check;
+    private final String branch;
 
     public BlockedException(Check check, Failure.FailedPrecondition failure) {
+        this(check, failure, "");
+    }
+
+    /** For a change that has gone to a branch instead. */
+    public BlockedException(Check check, Failure.FailedPrecondition failure, String branch) {
         super(failure);
+        this.branch = branch;
         this.check = check;
+    }
+
+    /** Empty if it has gone to none. */
+    public String branch() {
+        return branch;
     }
 
     public Check check() {

@@ -20,6 +20,11 @@ public record TargetChange(ModelId model, Revision revision, List<Edit> edits, O
         edits = List.copyOf(edits);
     }
 
+    /** The edits for people to read: without those that only carry a configuration over to another model. */
+    public List<Edit> ownEdits() {
+        return migrated.filter(one -> !one.isWhole()).map(Migrated::edits).orElse(edits);
+    }
+
     /** A change of a target that kept its model. */
     public TargetChange(ModelId model, Revision revision, List<Edit> edits) {
         this(model, revision, edits, Optional.empty());

@@ -86,8 +86,16 @@ public final class TransactionCodec {
         out.writeStartObject();
         out.writeStringField("model", change.model().name());
         out.writeStringField("version", change.model().version());
+        write(change.edits(), out);
+        if (change.migrated().isPresent()) {
+            write(change.migrated().get(), out);
+        }
+        out.writeEndObject();
+    }
+
+    private static void write(List<Edit> edits, JsonGenerator out) throws IOException {
         out.writeArrayFieldStart("edits");
-        for (Edit edit : change.edits()) {
+        for (Edit edit : edits) {
             out.writeStartObject();
             switch (edit) {
                 case Edit.Put(Path path, String json, var before) -> {
@@ -105,10 +113,6 @@ public final class TransactionCodec {
             out.writeEndObject();
         }
         out.writeEndArray();
-        if (change.migrated().isPresent()) {
-            write(change.migrated().get(), out);
-        }
-        out.writeEndObject();
     }
 
     private static void write(Migrated migrated, JsonGenerator out) throws IOException {
@@ -116,6 +120,12 @@ public final class TransactionCodec {
         out.writeStringField("model", migrated.from().name());
         out.writeStringField("version", migrated.from().version());
         raw("config", migrated.config(), out);
+        if (!migrated.edits().isEmpty()) {
+            write(migrated.edits(), out);
+        }
+        if (migrated.isWhole()) {
+            out.writeBooleanField("whole", true);
+        }
         out.writeArrayFieldStart("notes");
         for (MigrationNote note : migrated.notes()) {
             out.writeStartObject();
@@ -219,6 +229,8 @@ public final class TransactionCodec {
             String version = "";
             String config = "{}";
             List<MigrationNote> notes = List.of();
+            List<Edit> edits = List.of();
+            boolean isWhole = false;
             while (in.nextToken() == JsonToken.FIELD_NAME) {
                 String name = in.currentName();
                 in.nextToken();
@@ -227,10 +239,12 @@ public final class TransactionCodec {
                     case "version" -> version = in.getText();
                     case "config" -> config = text();
                     case "notes" -> notes = objects(this::note);
+                    case "edits" -> edits = objects(this::edit);
+                    case "whole" -> isWhole = in.getBooleanValue();
                     default -> in.skipChildren();
                 }
             }
-            return new Migrated(new ModelId(model, version), config, notes);
+            return new Migrated(new ModelId(model, version), config, notes, edits, isWhole);
         }
 
         /** Reads one object of an array. */

@@ -29,15 +29,16 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
      */
     public TargetChange of(TargetChange change, Principal reader, TargetId target, UnaryOperator<Visibility> less) {
         PolicyDecision decision = authorizer.decide(reader, Action.READ, target);
-        List<Edit> seen = models.findLoaded(change.model())
+        UnaryOperator<List<Edit>> seen = edits -> models.findLoaded(change.model())
                 .map(served -> served.model())
                 .map(model -> VisibleEdits.of(
-                        model,
-                        change.edits(),
-                        less.apply(authorizer.visibility(decision, reader, target, model.root()))))
-                .orElseGet(() -> ofUnknownModel(change.edits(), reader, target, decision));
+                        model, edits, less.apply(authorizer.visibility(decision, reader, target, model.root()))))
+                .orElseGet(() -> ofUnknownModel(edits, reader, target, decision));
         return new TargetChange(
-                change.model(), change.revision(), seen, change.migrated().map(one -> one.seenBy(decision)));
+                change.model(),
+                change.revision(),
+                seen.apply(change.edits()),
+                change.migrated().map(one -> one.seenBy(decision).with(seen.apply(one.edits()), one.isWhole())));
     }
 
     /** Nobody can say any more what was secret in it. */

@@ -9,6 +9,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
@@ -48,7 +49,7 @@ import org.slf4j.LoggerFactory;
 /** Confirms and cancels the commits that wait for it, and undoes them at their deadlines. Thread-safe. See ADR 80. */
 public final class ConfirmedCommits {
     private static final Logger log = LoggerFactory.getLogger(ConfirmedCommits.class);
-    private static final Principal TIMER = new Principal("rollback-timer", Set.of(), "configuration");
+    private static final Principal TIMER = new Principal("rollback-timer", Set.of(), "configuration").as(Source.SERVER);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration RETRY = Duration.ofSeconds(5);
 

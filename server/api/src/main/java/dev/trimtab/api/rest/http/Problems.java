@@ -21,10 +21,10 @@ public final class Problems {
 
     public static void register(RoutesConfig routes) {
         routes.exception(FailureException.class, (e, ctx) -> write(ctx, of(e.failure(), ctx)));
-        routes.exception(
-                BlockedException.class,
-                (e, ctx) ->
-                        write(ctx, of(e.failure(), ctx).with("check", e.check().word())));
+        routes.exception(BlockedException.class, (e, ctx) -> {
+            Problem problem = of(e.failure(), ctx).with("check", e.check().word());
+            write(ctx, e.branch().isEmpty() ? problem : problem.with("branch", e.branch()));
+        });
         routes.exception(ProblemException.class, (e, ctx) -> write(ctx, e.problem()));
         routes.exception(HttpResponseException.class, (e, ctx) -> {
             e.getDetails().forEach((name, value) -> allow(ctx, name, value));

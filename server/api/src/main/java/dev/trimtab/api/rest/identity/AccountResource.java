@@ -14,11 +14,13 @@ import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.changeset.ChangeSets;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The server's own users and service accounts: {@code /api/v1/users} and {@code /api/v1/service-accounts}. */
 public final class AccountResource {
@@ -27,6 +29,7 @@ public final class AccountResource {
     private final People people;
     private final People.Kind kind;
     private final ChangeSets changeSets;
+    private final ChangeRequests requests;
     private final Bindings bindings;
     private final RestoredBindings restored;
 
@@ -34,6 +37,7 @@ public final class AccountResource {
         this.people = services.identities().people();
         this.kind = kind;
         this.changeSets = services.changeSets();
+        this.requests = services.changeRequests();
         this.bindings = new Bindings(services.transactions(), services.reads());
         this.restored = new RestoredBindings(services.store(), services.targets());
     }
@@ -64,7 +68,16 @@ public final class AccountResource {
 
     public void delete(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        people.remove(principal, kind, name(ctx), removal -> bindings.commitWithout(name(ctx), principal, removal));
+        people.remove(
+                principal,
+                kind,
+                name(ctx),
+                removal -> bindings.commitWithout(
+                        name(ctx),
+                        principal,
+                        Stream.concat(removal.stream(), restored.removing(name(ctx)).stream())
+                                .toList()));
+        requests.withdrawAll(request -> request.author().equals(name(ctx)));
         changeSets.discardAll(name(ctx));
         ctx.status(204);
     }

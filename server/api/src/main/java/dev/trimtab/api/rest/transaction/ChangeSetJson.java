@@ -79,9 +79,8 @@ public final class ChangeSetJson {
             if (change.migrated().isPresent()) {
                 ObjectNode whole = migrated.addObject().put("target", target.value());
                 TransactionJson.change(change, whole);
-                return;
             }
-            for (var edit : TransactionJson.edits(change.edits())) {
+            for (var edit : TransactionJson.edits(change.ownEdits())) {
                 edits.addObject().put("target", target.value()).setAll((ObjectNode) edit);
             }
         });

@@ -85,10 +85,10 @@ public final class TransactionJson {
 
     /** What a target's change consists of: its edits, or, of one that was migrated, from where and what became of its values. */
     public static void change(TargetChange change, ObjectNode json) {
-        change.migrated()
-                .ifPresentOrElse(
-                        migrated -> json.set("migrated", migrated(migrated)),
-                        () -> json.set("edits", edits(change.edits())));
+        change.migrated().ifPresent(migrated -> json.set("migrated", migrated(migrated)));
+        if (change.migrated().isEmpty() || !change.ownEdits().isEmpty()) {
+            json.set("edits", edits(change.ownEdits()));
+        }
     }
 
     private static ObjectNode migrated(Migrated migrated) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whoever writes a rule believes that something is protected, so a new path must be in a model of its targets. */
+/** Whoever writes a rule believes that something is protected, so a new path must be in a model of its targets. Beside such a path, a rule may have those of other versions, for a migration. */
 record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models) implements AdmissionCheck {
     @Override
     public Check place() {
@@ -33,11 +33,9 @@ record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models) 
         List<ApprovalRule> before = section.in(write.system());
         List<Violation> violations = new ArrayList<>();
         for (ApprovalRule rule : section.in(write.systemAfter())) {
+            boolean protects = rule.paths().stream().anyMatch(path -> isIn(modelsOf(rule, write), path));
             for (Path path : before.contains(rule) ? List.<Path>of() : rule.paths()) {
-                if (modelsOf(rule, write)
-                        .noneMatch(model -> DenyCheck.matches(model.root(), path.elements())
-                                .findAny()
-                                .isPresent())) {
+                if (!isIn(protects ? modelsOf(rule, write).flatMap(this::versions) : modelsOf(rule, write), path)) {
                     violations.add(new Violation(
                             rule.entry().child("path"),
                             "approval",
@@ -49,6 +47,20 @@ record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models) 
             }
         }
         return Verdict.ofSettings(violations);
+    }
+
+    private static boolean isIn(Stream<LoadedModel> some, Path path) {
+        return some.flatMap(model -> DenyCheck.matches(model.root(), path.elements()))
+                .findAny()
+                .isPresent();
+    }
+
+    private Stream<LoadedModel> versions(LoadedModel model) {
+        return Stream.concat(
+                Stream.of(model),
+                models.all().stream()
+                        .map(ServedModel::model)
+                        .filter(other -> other.id().name().equals(model.id().name())));
     }
 
     /** Every model, where the targets are not all known yet. */

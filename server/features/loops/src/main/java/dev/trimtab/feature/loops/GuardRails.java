@@ -6,7 +6,6 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.changerequest.Filing;
-import dev.trimtab.core.changeset.SubmittedSets;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.RecordChangedException;
@@ -28,13 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 
 /** Keeps each loop's changes inside its rules, and keeps a loop off the leaves that others change. Thread-safe. See ADR 62. */
 final class GuardRails implements AdmissionCheck {
-    /** A back-off that is younger is not written again, so that many writes of one leaf cost few records. */
-    private static final Duration BACK_OFF_PRECISION = Duration.ofSeconds(1);
-
     /** How long a commit of a loop may wait for its confirmation, and so keep people out. */
     private static final Duration LOCK_MAX = Duration.ofMinutes(10);
 
@@ -89,12 +84,20 @@ final class GuardRails implements AdmissionCheck {
     }
 
     /** A confirmed commit locks every target that it names. */
-    private static void checkLock(Loop loop, Write write, Confirmation confirmation) {
+    private void checkLock(Loop loop, Write write, Confirmation confirmation) {
         requireNotPaused(loop);
         if (!write.parts().keySet().containsAll(write.named())) {
             throw loop.refusal("lock", "", "it may not lock a target in which it changes nothing");
         }
         requireShortLock(loop, confirmation.within());
+        for (TargetId target : write.named()) {
+            if (!marks.holds(loop, target)
+                    .after(write.time().minus(loop.hold()))
+                    .isEmpty()) {
+                throw loop.refusal(
+                        "lock", "", "it may not lock target " + target + " while it backs off from a leaf there");
+            }
+        }
     }
 
     @Override
@@ -105,37 +108,7 @@ final class GuardRails implements AdmissionCheck {
             Optional.ofNullable(write.command().confirmation()).ifPresent(wanted -> checkLock(own, write, wanted));
             return write.parts().isEmpty() ? Verdict.ALLOW : ofLoop(own, write);
         }
-        if (write.command().dryRun()) {
-            return Verdict.ALLOW;
-        }
-        List<RecordChange> backOffs = new ArrayList<>();
-        for (Loop loop : loops.values()) {
-            write.parts().forEach((target, part) -> {
-                if (loop.targets().contains(target)) {
-                    backOff(loop, part, write).ifPresent(backOffs::add);
-                }
-            });
-        }
-        return new Verdict.Allow(backOffs);
-    }
-
-    /** To commit the loop's own proposal is to agree with it. */
-    private Optional<RecordChange> backOff(Loop loop, Candidate.Part part, Write write) {
-        Set<Path> places = part.edits().stream()
-                .map(Edit::path)
-                .filter(path ->
-                        loop.rules().stream().anyMatch(rule -> rule.leaves().overlaps(path)))
-                .collect(Collectors.toSet());
-        if (places.isEmpty() || loop.hold().isZero() || SubmittedSets.isCommittedBy(write.command(), loop.name())) {
-            return Optional.empty();
-        }
-        Marks backOffs = marks.holds(loop, part.tree().target());
-        places.removeIf(place ->
-                backOffs.covering(place, write.time().minus(BACK_OFF_PRECISION)).isPresent());
-        return places.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        marks.add(backOffs, places, write.command().principal().subject(), write.time(), loop.hold()));
+        return Verdict.ALLOW;
     }
 
     private Verdict ofLoop(Loop loop, Write write) {

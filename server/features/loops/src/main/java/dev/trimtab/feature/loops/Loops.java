@@ -67,7 +67,10 @@ public final class Loops {
     List<AdmissionCheck> guard() {
         requests.provide(
                 author -> Optional.ofNullable(section.in(targets).get(author)).map(loop -> loop::isReviewedBy));
-        return List.of(new LoopSettings(section), new GuardRails(section, marks, targets, requests.filing(), refusals));
+        return List.of(
+                new LoopSettings(section),
+                new BackOffs(section, marks),
+                new GuardRails(section, marks, targets, requests.filing(), refusals));
     }
 
     /** Removes what is kept of loops that are gone. */

@@ -2,12 +2,12 @@ package dev.trimtab.feature.gitops.authority;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.admission.Guesses;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.candidate.Guesses;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
@@ -65,15 +65,18 @@ public final class AuthorityCheck implements AdmissionCheck {
 
         @Override
         public FailureException carryOut(Command command) {
+            String branch = "";
             String outcome;
             try {
-                outcome = "it is pushed to the branch " + pusher.push(repository, command) + " of " + repository.url();
+                branch = pusher.push(repository, command);
+                outcome = "it is pushed to the branch " + branch + " of " + repository.url();
             } catch (FailureException e) {
                 outcome = "it could not be pushed: " + e.failure().message();
             }
             return new BlockedException(
                     Check.OWNERSHIP,
-                    new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places));
+                    new Failure.FailedPrecondition(what + ", so the change is not made; " + outcome, places),
+                    branch);
         }
     }
 
@@ -97,7 +100,9 @@ public final class AuthorityCheck implements AdmissionCheck {
         }
         List<Failure.FailedPrecondition.Place> locked = new ArrayList<>();
         Set<Optional<RepositorySettings>> branchable = new HashSet<>();
-        List<Overrides.Entry> overrides = authorities.overrides().active();
+        List<Overrides.Entry> overrides = authorities.overrides().active().stream()
+                .filter(one -> !one.isRemoval())
+                .toList();
         for (TargetId target : write.named()) {
             var authority = new Authority(target, repositories, overrides);
             List<Path> places = authority.repository().isEmpty() ? List.of() : places(write, target, authority);

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class Overrides {
 
     private static final Instant NEVER = Instant.parse("9999-12-31T00:00:00Z");
+    private static final Place BINDINGS = new Place(Path.parse("/system/bindings"));
     private static final int COUNT_MAX = 200;
     private static final int TEXT_MAX = 1000;
     private static final Duration DURATION_MAX = Duration.ofDays(30);
@@ -35,6 +36,16 @@ public final class Overrides {
 
     /** One override. */
     public record Entry(TargetId target, Place place, String by, String reason, Instant until) {
+        /** Whether it keeps a loop paused or a workflow disabled. No commit ends that: it may be older than the stop. */
+        public boolean isPause() {
+            return until.equals(NEVER) && !isRemoval();
+        }
+
+        /** Whether it keeps a removed account out of a binding. It lets nobody write there. */
+        boolean isRemoval() {
+            return until.equals(NEVER) && BINDINGS.covers(place.path());
+        }
+
         public ObjectNode json() {
             return Values.object()
                     .put("target", target.value())
@@ -83,7 +94,9 @@ public final class Overrides {
                         TargetId.SYSTEM,
                         place,
                         by,
-                        "stopped; this holds until it is ended, or a commit changes the place",
+                        BINDINGS.covers(place.path())
+                                ? "an account was removed; this holds until a commit changes the place"
+                                : "stopped; this holds until it is ended here",
                         NEVER));
     }
 

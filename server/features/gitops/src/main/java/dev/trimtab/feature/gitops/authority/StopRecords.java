@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Keeps a stop in force where Git owns {@code system}. It gets an override without a deadline, or the next comparison with the files would
- * start the loop again. That override ends with the next change of its place.
+ * start the loop again. That override ends when its place is written.
  */
 public record StopRecords(Authorities authorities) implements AdmissionCheck {
     @Override

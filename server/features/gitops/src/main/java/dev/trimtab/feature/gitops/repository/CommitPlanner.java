@@ -12,6 +12,7 @@ import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.feature.gitops.authority.Authority;
+import dev.trimtab.feature.gitops.authority.Overrides;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.FileText;
 import dev.trimtab.feature.gitops.files.Layout;
@@ -256,6 +257,12 @@ final class CommitPlanner {
     private Merge.Choice choice(
             LiveFiles live, Authority authority, Merge.Place place, boolean isFirst, boolean aligns) {
         Path path = place.path();
+        if (authority.override(path).filter(Overrides.Entry::isPause).isPresent()) {
+            if (!Values.same(place.base(), place.theirs())) {
+                notApplied.add(Position.leaf(live.target(), path));
+            }
+            return Merge.Choice.OURS;
+        }
         if (authority.isLocked(path) && (aligns || !Values.same(place.base(), place.theirs()))) {
             return Merge.Choice.THEIRS;
         }

@@ -59,6 +59,7 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
                         "a " + list + " of model " + one.getKey(),
                         Path.parse("/system/telemetry").child(list),
                         one.getValue(),
+                        false,
                         (_, model) -> model.name().equals(one.getKey())));
     }
 

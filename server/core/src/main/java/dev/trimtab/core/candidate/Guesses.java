@@ -1,5 +1,6 @@
-package dev.trimtab.core.admission;
+package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;

@@ -1,0 +1,71 @@
+package dev.trimtab.feature.loops;
+
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.changeset.SubmittedSets;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** Notes where others change the leaves of loops. To cancel a commit is to change them too. */
+record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks) implements AdmissionCheck {
+    /** A back-off that is younger is not written again, so that many writes of one leaf cost few records. */
+    private static final Duration BACK_OFF_PRECISION = Duration.ofSeconds(1);
+
+    @Override
+    public Check place() {
+        return Check.RECORDS;
+    }
+
+    @Override
+    public Verdict check(Write write) {
+        Map<String, Loop> loops = section.in(write.system());
+        Principal by = write.command().principal();
+        boolean isTimer = write.source() == Source.PENDING_UNDO && by.source() == Source.SERVER;
+        if (write.command().dryRun() || isTimer || by.source() == Source.UPGRADE || loops.containsKey(by.subject())) {
+            return Verdict.ALLOW;
+        }
+        List<RecordChange> backOffs = new ArrayList<>();
+        for (Loop loop : loops.values()) {
+            write.parts().forEach((target, part) -> {
+                if (loop.targets().contains(target)) {
+                    backOff(loop, part, write).ifPresent(backOffs::add);
+                }
+            });
+        }
+        return new Verdict.Allow(backOffs);
+    }
+
+    /** To commit the loop's own proposal is to agree with it. */
+    private Optional<RecordChange> backOff(Loop loop, Candidate.Part part, Write write) {
+        Set<Path> places = part.edits().stream()
+                .map(Edit::path)
+                .filter(path ->
+                        loop.rules().stream().anyMatch(rule -> rule.leaves().overlaps(path)))
+                .collect(Collectors.toSet());
+        if (places.isEmpty() || loop.hold().isZero() || SubmittedSets.isCommittedBy(write.command(), loop.name())) {
+            return Optional.empty();
+        }
+        Marks backOffs = marks.holds(loop, part.tree().target());
+        places.removeIf(place ->
+                backOffs.covering(place, write.time().minus(BACK_OFF_PRECISION)).isPresent());
+        return places.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        marks.add(backOffs, places, write.command().principal().subject(), write.time(), loop.hold()));
+    }
+}
