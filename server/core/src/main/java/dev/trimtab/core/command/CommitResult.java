@@ -1,5 +1,6 @@
 package dev.trimtab.core.command;
 
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -54,6 +55,16 @@ public record CommitResult(
 
     public CommitResult withObjections(List<Objection> others) {
         return new CommitResult(index, time, targets, allocated, effects, isUndo, others);
+    }
+
+    /** Throws the first denial of a dry run, but for those of some checks. */
+    public void requireNoDenialBut(Check... tolerated) {
+        for (Objection objection : objections) {
+            if (objection instanceof Objection.Denial(Check check, FailureException refusal)
+                    && !List.of(tolerated).contains(check)) {
+                throw refusal;
+            }
+        }
     }
 
     /** The revision a target came to; for a dry run, would have come to. */

@@ -18,12 +18,12 @@ import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.catalog.DenyCheck;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.IdempotencyKey;
-import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.QuotedKeys;
@@ -244,9 +244,7 @@ public final class TransactionService implements AutoCloseable {
         long shown = shown();
         try {
             CommitResult result = carryOut(command, rights.check(command), key, abandoned, stopwatch);
-            if (Objection.deciding(result.objections()).orElse(null) instanceof Objection.Denial denial) {
-                throw denial.refusal();
-            }
+            result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
             observer.answered(stopwatch.stages(), result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TransactionService;
@@ -90,13 +88,7 @@ public final class Rollouts {
                 .forEach(cluster -> change.pin(cluster, request.version(), request.downgrade()));
         List<Operation> operations = Configurations.operations(change.effect(""));
         if (!operations.isEmpty()) {
-            for (Objection objection :
-                    transactions.tryOut(new Command(principal, operations)).objections()) {
-                if (objection instanceof Objection.Denial(Check check, FailureException refusal)
-                        && check != Check.LOCK) {
-                    throw refusal; // a wave waits for a lock
-                }
-            }
+            transactions.commit(new Command(principal, operations).asDryRun());
         }
     }
 

@@ -8,7 +8,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetChange;
@@ -200,13 +199,7 @@ public record Planner(
         try {
             CommitResult result =
                     transactions.tryOut(new Command(principal, plan.operations(), "", "", plan.revisions(), true));
-            for (Objection objection : result.objections()) {
-                if (objection instanceof Objection.Denial(Check check, FailureException refusal)
-                        && check != Check.OWNERSHIP
-                        && check != Check.LOCK) {
-                    throw refusal;
-                }
-            }
+            result.requireNoDenialBut(Check.LOCK, Check.OWNERSHIP);
             return result;
         } catch (MistakesException e) {
             throw refusal(plan, e);
