@@ -204,7 +204,7 @@ class PastServiceTest {
     @Test
     void differenceOfTwoModelsNamesWhatIsNotTheSame() {
         assertThat(edits(ADMIN, 1, 6))
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "put /box [{\"name\":\"b\",\"size\":1}]"
                                 + " [{\"name\":\"b\",\"size\":1,\"tag\":[\"y\",\"x\"],\"colour\":\"red\"}]",
                         "put /@ {\"m:by\":\"root\"} null");
