@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 /** A feature may know a model. What features are built on knows only {@code system}, and no feature. */
 @AnalyzeClasses(packages = "dev.trimtab", importOptions = DoNotIncludeTests.class)
 class FeaturesTest {
-    private static final Path HOME = Path.of(System.getProperty("trimtab.home"));
     private static final List<String> GENERIC = List.of(
             "server/engine",
             "server/core",
@@ -73,8 +72,10 @@ class FeaturesTest {
     /** Names are strings, which the classes' dependencies do not show. */
     @ArchTest
     static void genericCodeNamesNoModel(JavaClasses unused) throws IOException {
+        // Not a constant: Maven loads this class before it sets the property, to find the tests.
+        Path home = Path.of(System.getProperty("trimtab.home"));
         for (String module : GENERIC) {
-            try (Stream<Path> files = Files.walk(HOME.resolve(module).resolve("src/main/java"))) {
+            try (Stream<Path> files = Files.walk(home.resolve(module).resolve("src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     assertThat(Files.readAllLines(file).stream().filter(NAMED.asPredicate()))
                             .as("%s", file)
