@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import java.util.Optional;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import io.grpc.Context;
@@ -35,6 +36,11 @@ final class Caller {
      */
     static Supplier<Principal> present() {
         return Objects.requireNonNull(PRESENT.get(), "an RPC came past the authentication");
+    }
+
+    /** Empty for a login, and for a call that this node only forwards. */
+    static Optional<String> subject() {
+        return Optional.ofNullable(PRINCIPAL.get()).map(Principal::subject);
     }
 
     /** @throws IllegalStateException when no interceptor asked who it is */

@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
@@ -93,15 +94,19 @@ final class GetCall {
             Function<Path, Reading> readings, List<Path> asked, List<dev.trimtab.model.Path> absolute) {
         var answer = GetResponse.newBuilder();
         long bytes = 0;
+ var memory = new AnswerMemory(WorkingMemory.current());
         @Nullable FailureException worst = null;
         for (int i = 0; i < asked.size(); i++) {
             try {
                 requireRoom(bytes);
-                Notification next = readings.apply(asked.get(i)).notification(asked.get(i), absolute.get(i));
+                Notification next = readings.apply(asked.get(i)).notification(asked.get(i), absolute.get(i), memory);
                 bytes += next.getSerializedSize();
                 answer.addNotification(next);
             } catch (FailureException e) {
-                worst = worst == null || severity(e) > severity(worst) ? e : worst;
+                if (e.failure() instanceof Failure.Throttled) {
+ throw e;
+ }
+ worst = worst == null || severity(e) > severity(worst) ? e : worst;
             }
         }
         if (worst != null) {

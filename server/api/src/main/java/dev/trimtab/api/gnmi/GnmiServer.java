@@ -72,7 +72,8 @@ public final class GnmiServer implements AutoCloseable {
         return all.map(one -> ServerInterceptors.intercept(
                         GrpcServers.service(one),
                         memory,
-                        new RevisionMetadata(),
+                        new CallMemory(services.memory()),
+ new RevisionMetadata(),
                         new AuthInterceptor(authenticator),
                         new CallObserver(services.instruments())))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.southbound.BackendService;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
@@ -13,7 +14,6 @@ import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** gNMI's four RPCs, each handed to the class that answers it; the caller was authenticated before. */
 final class GnmiService extends gNMIGrpc.gNMIImplBase {
@@ -35,14 +35,14 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
                 services.past(),
                 clock,
                 settings.stallMax(),
-                settings.subscriptionsMax(),
                 new Deltas(),
-                new AtomicInteger());
+                new Shares("subscriptions", settings.subscriptionsMax()),
+ services.memory());
     }
 
     /** Subscriptions that are being answered. */
     int subscriptions() {
-        return streams.running().get();
+        return Math.toIntExact(streams.running().used());
     }
 
     @Override

@@ -88,6 +88,10 @@ final class MessageMemory extends ServerStreamTracer.Factory implements ServerIn
             super(service);
             this.call = call;
             this.arriving = arriving;
+            Caller.subject().ifPresent(user -> {
+                arriving.isOf(user);
+                lease.isOf(user);
+            });
         }
 
         /** A refusal is handed on as a stream that throws it: the next interceptor ends the call with that status. */

@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.api.memory.OpenRequest;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
@@ -18,13 +19,18 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Used by the stream's one thread.
  */
 final class Outbox {
+    /** For each byte of a response that waits: its objects, and the one before it in the transport. */
+    private static final int WAITING_COST = 8;
+
     private final ServerCallStreamObserver<SubscribeResponse> observer;
     private final Duration stallMax;
+ private final OpenRequest memory;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ready = lock.newCondition();
 
     /** To be made before the call's method returns: gRPC takes handlers only until then. */
-    Outbox(ServerCallStreamObserver<SubscribeResponse> observer, Duration stallMax) {
+    Outbox(ServerCallStreamObserver<SubscribeResponse> observer, Duration stallMax, OpenRequest memory) {
+ this.memory = memory;
         this.observer = observer;
         this.stallMax = stallMax;
         observer.setOnReadyHandler(this::onReady);
@@ -57,7 +63,8 @@ final class Outbox {
 
     private void send(SubscribeResponse response) throws InterruptedException {
         if (!observer.isReady()) {
-            awaitReady();
+ memory.need((long) WAITING_COST * response.getSerializedSize());
+ awaitReady();
         }
         observer.onNext(response);
     }
@@ -77,6 +84,13 @@ final class Outbox {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Says that the stream has nothing to send for now, so that it holds no memory for that. */
+    void idle() {
+        if (observer.isReady()) {
+            memory.release();
         }
     }
 

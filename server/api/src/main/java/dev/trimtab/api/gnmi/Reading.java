@@ -1,5 +1,8 @@
 package dev.trimtab.api.gnmi;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiValues;
 import dev.trimtab.core.read.VisibleTarget;
@@ -31,7 +34,7 @@ record Reading(
      *
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound} when it names nothing
      */
-    Notification notification(Path path, dev.trimtab.model.Path absolute) {
+    Notification notification(Path path, dev.trimtab.model.Path absolute, AnswerMemory memory) {
         List<Match> matches = target.find(absolute, options.content(), true);
         if (matches.isEmpty()) {
             throw new Failure.NotFound(absolute + " does not exist").asException();
@@ -42,11 +45,11 @@ record Reading(
             return Notification.newBuilder()
                     .setTimestamp(time)
                     .setPrefix(asked)
-                    .addUpdate(Update.newBuilder().setPath(path).setVal(value(first)))
+                    .addUpdate(memory.counted(Update.newBuilder().setPath(path).setVal(value(first, memory)).build()))
                     .build();
         }
         var notification = Notification.newBuilder().setTimestamp(time).setPrefix(prefix);
-        matches.forEach(match -> addTo(notification, match, path.getOrigin()));
+        matches.forEach(match -> addTo(notification, match, path.getOrigin(), memory));
         return notification.build();
     }
 
@@ -67,28 +70,30 @@ record Reading(
         return kind == SchemaNode.Kind.LEAF || kind == SchemaNode.Kind.LEAF_LIST;
     }
 
-    private void addTo(Notification.Builder notification, Match match, String origin) {
+    private void addTo(Notification.Builder notification, Match match, String origin, AnswerMemory memory) {
         if (encoding == ValueEncoding.PROTO) {
             target.leaves(
                     match,
                     options,
-                    (path, _, value) -> notification.addUpdate(Update.newBuilder()
-                            .setPath(GnmiPaths.encode(path, origin))
-                            .setVal(GnmiValues.encode(value))));
+                    (path, _, value) -> notification.addUpdate(memory.counted(Update.newBuilder().setPath(GnmiPaths.encode(path, origin)).setVal(GnmiValues.encode(value)).build())));
         } else {
-            notification.addUpdate(Update.newBuilder()
-                    .setPath(GnmiPaths.encode(match.instance().path(), origin))
-                    .setVal(value(match)));
+            notification.addUpdate(memory.counted(Update.newBuilder().setPath(GnmiPaths.encode(match.instance().path(), origin)).setVal(value(match, memory)).build()));
         }
     }
 
     /** Of a leaf, or of anything in JSON. */
-    private TypedValue value(Match match) {
+    private TypedValue value(Match match, AnswerMemory memory) {
         if (encoding == ValueEncoding.PROTO) {
             var value = TypedValue.newBuilder();
             target.leaves(match, options, (_, _, leaf) -> value.mergeFrom(GnmiValues.encode(leaf)));
             return value.build();
         }
-        return GnmiValues.encode(new Value.Json(target.json(match, options), encoding.strict()));
+        ByteArrayOutputStream json = memory.json();
+        try {
+            target.json(match, options, json);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory failed", e);
+        }
+        return GnmiValues.encode(new Value.Json(json.toByteArray(), encoding.strict()));
     }
 }

@@ -37,6 +37,7 @@ final class ReportedChanges {
 
     /** One change for each target of which there is news. */
     List<Change> next() {
+        sent.replaceAll((_, seen) -> reads.withPresentConfiguration(seen)); // or the stream keeps an old one alive
         return List.copyOf(sent.values()).stream()
                 .map(seen -> reads.reportedSince(seen))
                 .flatMap(Optional::stream)

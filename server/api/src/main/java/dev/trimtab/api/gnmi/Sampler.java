@@ -1,5 +1,8 @@
 package dev.trimtab.api.gnmi;
 
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.core.memory.Shares;
+import dev.trimtab.model.Value;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -13,14 +16,19 @@ import java.util.Map;
  * System#nanoTime}.
  */
 final class Sampler {
-    private final int index;
+    private static final long LEAF_BYTES = 400;
+
+ private final Shares.Lease held;
+ private final int index;
     private final SubscribedPath path;
     private final Map<TargetId, Map<Path, LeafUpdate>> changed = new LinkedHashMap<>();
-    private long due;
+    private long changedBytes;
+ private long due;
     private long dueInFull;
 
     /** @param index of the subscription in its list */
-    Sampler(int index, SubscribedPath path, long now) {
+    Sampler(int index, SubscribedPath path, long now, Shares.Lease held) {
+ this.held = held;
         this.index = index;
         this.path = path;
         this.due = now + path.interval().toNanos();
@@ -46,7 +54,7 @@ final class Sampler {
             return false;
         }
         dueInFull = next(dueInFull, path.heartbeat(), now);
-        changed.clear();
+        forget();
         return true;
     }
 
@@ -56,20 +64,35 @@ final class Sampler {
     }
 
     void changed(TargetId target, LeafUpdate update) {
-        changed.computeIfAbsent(target, _ -> new LinkedHashMap<>()).put(update.path(), update);
+        charge(bytes(update) - bytes(changed.computeIfAbsent(target, _ -> new LinkedHashMap<>()).put(update.path(), update)));
     }
 
     void removed(TargetId target, Path leaf) {
         Map<Path, LeafUpdate> ofTarget = changed.get(target);
         if (ofTarget != null) {
-            ofTarget.remove(leaf);
+            charge(-bytes(ofTarget.remove(leaf)));
         }
     }
 
     /** The newest value of each leaf that changed, and forgets them. */
     Map<TargetId, Map<Path, LeafUpdate>> takeChanged() {
         var taken = new LinkedHashMap<>(changed);
-        changed.clear();
+        forget();
         return taken;
+    }
+
+    private void forget() {
+        changed.clear();
+        charge(-changedBytes);
+    }
+
+    private void charge(long bytes) {
+        held.add(bytes);
+        changedBytes += bytes;
+    }
+
+    /** A large value is counted too: the configuration may no longer have it. */
+    private static long bytes(@Nullable LeafUpdate update) {
+        return update == null ? 0 : LEAF_BYTES + (update.value() instanceof Value.Text(String text) ? text.length() : 0);
     }
 }

@@ -1,9 +1,12 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.api.memory.OpenRequest;
+import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.core.memory.Shares;
+import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.SubscriptionList;
@@ -13,7 +16,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,8 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     private final Supplier<Principal> principal;
     private final ServerCallStreamObserver<SubscribeResponse> responses;
     private final Outbox outbox;
+ private final String user = Caller.principal().subject();
+ private final OpenRequest memory = CallMemory.request();
     private final RevisionMetadata.Given given = RevisionMetadata.given();
     private final BlockingQueue<Inbound> inbound = new LinkedBlockingQueue<>();
     private @Nullable SubscriptionPlan plan;
@@ -43,8 +47,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
      * What all streams of a server share.
      *
      * @param stallMax longest time a client may read nothing
-     * @param max most streams at one time
-     * @param running how many there are
+     * @param running counts the streams
      */
     record Services(
             Requests requests,
@@ -52,9 +55,10 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
             PastService past,
             InstantSource clock,
             Duration stallMax,
-            int max,
+            
             Deltas deltas,
-            AtomicInteger running) {}
+            Shares running,
+ RequestMemory memory) {}
 
     /** To be made before the call's method returns. */
     SubscribeCall(
@@ -62,7 +66,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
         this.services = services;
         this.principal = principal;
         this.responses = responses;
-        this.outbox = new Outbox(responses, services.stallMax());
+        this.outbox = new Outbox(responses, services.stallMax(), memory);
         responses.disableAutoRequest();
         responses.setOnCancelHandler(this::cancel);
         responses.request(1);
@@ -71,7 +75,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     @Override
     public synchronized void onNext(SubscribeRequest request) {
         if (thread == null) {
-            thread = Thread.ofVirtual().name("trimtab-subscribe").unstarted(() -> run(request));
+            thread = Thread.ofVirtual().name("trimtab-subscribe").unstarted(() -> ScopedValue.where(WorkingMemory.OF_REQUEST, memory).run(() -> run(request)));
             thread.start();
             return;
         }
@@ -87,11 +91,12 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     }
 
     private void run(SubscribeRequest request) {
-        int running = services.running().incrementAndGet();
-        try {
-            checkBound(running);
+        try (Shares.Lease counted = services.running().lease(user);
+                Shares.Lease held = services.memory().open().lease(user)) {
+            counted.add(1);
             SubscriptionPlan wanted = begin(request);
-            answer(new SubscriptionStream(services, principal, wanted, outbox), wanted.mode());
+            held.add(2 * wanted.bytes() + request.getSerializedSize()); // the plan and the request
+            answer(new SubscriptionStream(services, principal, wanted, outbox, held), wanted.mode());
             outbox.complete();
         } catch (InterruptedException e) {
             RuntimeException reason = violation;
@@ -100,19 +105,8 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
             }
         } catch (RuntimeException e) {
             outbox.fail(GnmiFailures.ofRead(e));
-        } finally {
-            services.running().decrementAndGet();
         }
-    }
-
-    private void checkBound(int running) {
-        if (running > services.max()) {
-            throw new Failure.Throttled(
-                            "the server has " + services.max() + " subscriptions and takes no more",
-                            services.stallMax())
-                    .asException();
-        }
-    }
+ }
 
     private synchronized SubscriptionPlan begin(SubscribeRequest request) {
         SubscriptionPlan wanted = SubscriptionPlan.decode(request, services.requests(), given);

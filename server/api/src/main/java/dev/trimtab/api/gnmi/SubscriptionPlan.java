@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.model.PathElement;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
@@ -29,6 +30,9 @@ record SubscriptionPlan(
         boolean withRevisions,
         List<SubscribedPath> paths) {
     private static final int MARKING_MAX = 63;
+ private static final long PATH_BYTES = 150;
+ /** An element of a path, or one of its keys. */
+ private static final long PART_BYTES = 150;
     /** Shorter intervals than this cost more than they tell; a sample interval of 0 asks for it. */
     private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
 
@@ -36,6 +40,21 @@ record SubscriptionPlan(
 
     SubscriptionPlan {
         paths = List.copyOf(paths);
+    }
+
+    /** About what one copy of its paths takes of the heap. */
+    long bytes() {
+        long bytes = 0;
+        for (SubscribedPath path : paths) {
+            bytes += PATH_BYTES;
+            for (PathElement element : path.path().elements()) {
+                bytes += PART_BYTES + 2L * element.name().length();
+                for (var key : element.keys().entrySet()) {
+                    bytes += PART_BYTES + 2L * (key.getKey().length() + key.getValue().length());
+                }
+            }
+        }
+        return bytes;
     }
 
     /**

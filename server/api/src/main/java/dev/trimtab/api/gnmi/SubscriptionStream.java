@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -23,6 +24,8 @@ final class SubscriptionStream {
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private final ReadService reads;
+ private final Outbox outbox;
+ private final Shares.Lease held;
     private final SubscriptionPlan plan;
     private final InstantSource clock;
     private final PastValues past;
@@ -32,11 +35,13 @@ final class SubscriptionStream {
     private final List<Sampler> samplers = new ArrayList<>();
 
     SubscriptionStream(
-            SubscribeCall.Services services, Supplier<Principal> principal, SubscriptionPlan plan, Outbox outbox) {
+            SubscribeCall.Services services, Supplier<Principal> principal, SubscriptionPlan plan, Outbox outbox, Shares.Lease held) {
+ this.held = held;
+ this.outbox = outbox;
         this.reads = services.reads();
         this.plan = plan;
         this.clock = services.clock();
-        this.targets = new WatchedTargets(services, principal, plan);
+        this.targets = new WatchedTargets(services, principal, plan, held);
         this.reported = new ReportedChanges(services.reads());
         this.sender = new ValueSender(plan, outbox, services.deltas(), services.clock());
         this.past = new PastValues(services, plan, targets, sender);
@@ -46,6 +51,7 @@ final class SubscriptionStream {
     void sendPresent() throws InterruptedException {
         past.awaitStart();
         send(plan.start() instanceof SubscriptionStart.Now ? targets.views() : targets.begin());
+ outbox.idle();
     }
 
     private void send(List<VisibleTarget> views) throws InterruptedException {
@@ -63,17 +69,13 @@ final class SubscriptionStream {
 
     /** STREAM: the present values, the sync response, then changes and samples; without end, but for a range of the history. */
     void follow() throws InterruptedException {
-        past.awaitStart();
-        List<VisibleTarget> present = targets.begin();
-        send(present);
-        if (!plan.start().isHistory()) {
-            present.forEach(target -> reported.sent(target.view()));
-        }
-        startSamplers();
+        begin();
+ startSamplers();
         long sequence = targets.since();
         while (clock.instant().isBefore(plan.start().end())
                 || sequence < reads.feed().last()) {
-            switch (reads.feed().after(sequence, untilDue())) {
+            outbox.idle();
+ switch (reads.feed().after(sequence, untilDue())) {
                 case ChangeFeed.Batch.Changes(List<Change> changes) -> {
                     sequence = changes.isEmpty() ? sequence : changes.getLast().sequence();
                     targets.recheck();
@@ -94,6 +96,16 @@ final class SubscriptionStream {
             }
             sendReported();
             sample();
+        }
+    }
+
+    /** A method of its own, so that the first views are not kept for as long as the stream lasts. */
+    private void begin() throws InterruptedException {
+        past.awaitStart();
+        List<VisibleTarget> present = targets.begin();
+        send(present);
+        if (!plan.start().isHistory()) {
+            present.forEach(target -> reported.sent(target.view()));
         }
     }
 
@@ -124,7 +136,7 @@ final class SubscriptionStream {
         long now = System.nanoTime();
         for (int i = 0; i < plan.paths().size(); i++) {
             if (!plan.paths().get(i).interval().isZero()) {
-                samplers.add(new Sampler(i, plan.paths().get(i), now));
+                samplers.add(new Sampler(i, plan.paths().get(i), now, held));
             }
         }
     }

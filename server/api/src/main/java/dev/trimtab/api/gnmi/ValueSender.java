@@ -1,5 +1,7 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.memory.WorkingMemory;
+import java.util.concurrent.CancellationException;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Change;
@@ -15,7 +17,6 @@ import dev.trimtab.proto.gnmi.SubscriptionList;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends what a stream's plan asks for: present values, changes, samples; one update a leaf, whatever the encoding. */
 final class ValueSender {
-    private final SubscriptionPlan plan;
+    /** A match with its path and its identifier. */
+ private static final long MATCH_BYTES = 400;
+
+ private final SubscriptionPlan plan;
     private final Outbox outbox;
     private final Deltas deltas;
     private final InstantSource clock;
@@ -107,7 +111,9 @@ final class ValueSender {
 
     private static List<Match> find(VisibleTarget target, Path path, Content content, boolean lenient) {
         try {
-            return target.find(path, content, true);
+            List<Match> matches = target.find(path, content, true);
+ WorkingMemory.current().need(MATCH_BYTES * matches.size());
+ return matches;
         } catch (FailureException e) {
             if (lenient && e.failure() instanceof Failure.UnknownNode) {
                 return List.of();
@@ -118,10 +124,16 @@ final class ValueSender {
 
     private void send(VisibleTarget target, Match match, String origin, JsonWriter.Options shown, Notifications out)
             throws InterruptedException {
-        List<LeafUpdate> batch = new ArrayList<>();
-        target.leaves(match, shown, (path, schema, value) -> batch.add(new LeafUpdate(path, schema, value)));
-        for (LeafUpdate leaf : batch) {
-            out.update(leaf.encode(plan.encoding(), origin));
+        try {
+            target.leaves(match, shown, (path, schema, value) -> {
+                try {
+                    out.update(new LeafUpdate(path, schema, value).encode(plan.encoding(), origin));
+                } catch (InterruptedException _) {
+                    throw new CancellationException();
+                }
+            });
+        } catch (CancellationException _) {
+            throw new InterruptedException();
         }
     }
 

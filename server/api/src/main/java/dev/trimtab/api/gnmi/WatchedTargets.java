@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
@@ -22,8 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class WatchedTargets {
     private static final Duration RECHECK = Duration.ofSeconds(1);
     private static final int TRIES = 1000;
+ /** What a stream keeps for each target, beside the paths. */
+ private static final long TARGET_BYTES = 500;
 
     private final ReadService reads;
+ private final Shares.Lease held;
+ private final long targetBytes;
     private final Supplier<Principal> sender;
     private final SubscriptionPlan plan;
     private final @Nullable RequestTarget single;
@@ -32,7 +37,9 @@ final class WatchedTargets {
     private long checked = System.nanoTime();
 
     /** @throws dev.trimtab.engine.failure.FailureException when the prefix names no target */
-    WatchedTargets(SubscribeCall.Services services, Supplier<Principal> sender, SubscriptionPlan plan) {
+    WatchedTargets(SubscribeCall.Services services, Supplier<Principal> sender, SubscriptionPlan plan, Shares.Lease held) {
+ this.held = held;
+ this.targetBytes = TARGET_BYTES + plan.bytes();
         this.reads = services.reads();
         this.sender = sender;
         this.principal = sender.get();
@@ -78,8 +85,14 @@ final class WatchedTargets {
             view = find(target);
         }
         long since = before;
-        view.ifPresent(visible -> watched.put(target, WatchedTarget.of(visible, since, plan)));
+        view.ifPresent(visible -> watch(visible, since));
         return view;
+    }
+
+    private void watch(VisibleTarget visible, long since) {
+        TargetId target = visible.view().snapshot().target();
+        held.add(watched.containsKey(target) ? 0 : targetBytes);
+        watched.put(target, WatchedTarget.of(visible, since, plan));
     }
 
     /** Empty if it is one of all that are watched, and there is nothing to see. */
@@ -113,7 +126,7 @@ final class WatchedTargets {
         }
         Optional<VisibleTarget> view =
                 find(change.target()).map(visible -> new VisibleTarget(change.view(), visible.visibility()));
-        view.ifPresent(visible -> watched.put(change.target(), WatchedTarget.of(visible, change.sequence(), plan)));
+        view.ifPresent(visible -> watch(visible, change.sequence()));
         return view;
     }
 
@@ -135,6 +148,7 @@ final class WatchedTargets {
                 watched.put(target.id(), target.with(view.get().visibility()));
             } else {
                 watched.remove(target.id());
+ held.add(-targetBytes);
             }
         }
     }

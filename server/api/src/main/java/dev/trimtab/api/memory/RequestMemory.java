@@ -1,10 +1,11 @@
 package dev.trimtab.api.memory;
 
+import dev.trimtab.core.memory.Shares;
 import java.time.Duration;
 import java.util.function.LongPredicate;
 
 /**
- * Bounds the memory that the bodies of all requests hold together, over REST and gNMI. Thread-safe. See ADR 40.
+ * Bounds the memory that all requests hold together, over REST and gNMI. Thread-safe. See ADR 40 and ADR 89.
  *
  * <p>The memory of a request is estimated before it is parsed: from its bytes, and from its values, each of which becomes several objects
  * on its way to the log.
@@ -27,18 +28,25 @@ public final class RequestMemory {
     private final long capacity;
     private final long largeCapacity;
     private final LongPredicate isFree;
-    private long used;
+    private final Shares open;
+ private long used;
 
     /** @param isFree whether the heap has room for so many bytes beside what is stored on it; may block */
     public RequestMemory(long capacity, LongPredicate isFree) {
         this.isFree = isFree;
         this.capacity = capacity;
         this.largeCapacity = capacity - capacity / 8;
+ this.open = new Shares("memory for open requests and subscriptions", capacity / 4);
     }
 
-    /** Half of the heap. The rest is for the configurations, for answers and for expressions. */
+    /** Half of the heap, and an eighth for what stays {@link #open}. The rest is for the configurations and for expressions. */
     public static RequestMemory ofHeap() {
         return new RequestMemory(Runtime.getRuntime().maxMemory() / 2, new FreeHeap());
+    }
+
+    /** The bytes that requests and subscriptions hold for as long as they are open, by their users. */
+    public Shares open() {
+        return open;
     }
 
     /** A request gets no memory. */
@@ -75,8 +83,14 @@ public final class RequestMemory {
     /** The memory of one request. Methods that add to it throw {@link ExhaustedException}, and then it holds nothing. */
     public final class Lease implements AutoCloseable {
         private long held;
+        private volatile String user = "";
 
         private Lease() {}
+
+        /** Says whose request it is. The memory that is kept for small requests is not for a user who has many open. */
+        public void isOf(String subject) {
+            user = subject;
+        }
 
         /** Refuses a request at once whose announced length is too much. */
         public void expectBytes(long bytes) {
@@ -112,10 +126,12 @@ public final class RequestMemory {
             }
         }
 
-        private void add(long cost) {
+        void add(long cost) {
             synchronized (RequestMemory.this) {
                 long wanted = held + cost;
-                if (used + cost > (wanted <= Math.min(SMALL, largeCapacity) ? capacity : largeCapacity)) {
+                boolean fits = used + cost <= largeCapacity
+                        || (used + cost <= capacity && wanted <= Math.min(SMALL, largeCapacity) && open.holdsLittle(user));
+                if (!fits) {
                     close();
                     throw wanted > largeCapacity
                             ? tooLarge()

@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest;
 
+import java.net.URI;
+import dev.trimtab.api.rest.http.RequestLimits;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.BodyMemory;
 import dev.trimtab.api.rest.http.HttpsCertificate;
@@ -126,7 +128,7 @@ public final class RestServer implements AutoCloseable {
         var rate = new RequestRate(settings.http().requestsPerSecond(), System::nanoTime);
         var provider = new ProviderResource(
                 services.signIns(), settings.http().url(), services.identities().authenticator());
-        var session = new SessionResource(services.identities(), origins, rate, provider, services.audit());
+        var session = new SessionResource(services.identities(), origins, new RequestLimits(rate, services.memory()), provider, services.audit());
         var api = new RestApi(services, settings, routes, session);
         var core = new CoreRoutes(api, services);
         core.open(provider);

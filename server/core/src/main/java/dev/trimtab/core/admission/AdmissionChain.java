@@ -24,6 +24,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public final class AdmissionChain {
     private final Targets targets;
     private final Stops stops;
+    private final MemoryCheck memory;
     private volatile List<AdmissionCheck> checks = List.of();
 
     /** The objections to a change, and the records to commit with it if there is none. */
@@ -46,6 +47,12 @@ public final class AdmissionChain {
         this.targets = targets;
         this.stops = new Stops(catalogs.authorizer());
         add(new RulePathCheck(catalogs.models(), this::rules));
+        this.memory = new MemoryCheck(catalogs.targets());
+ add(memory);
+    }
+
+    public MemoryCheck memory() {
+        return memory;
     }
 
     /** Every later command has to pass it. */

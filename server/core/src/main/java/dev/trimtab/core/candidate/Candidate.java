@@ -49,6 +49,7 @@ public record Candidate(
      * @param edits what it changes; empty when nothing
      * @param migrated whether the tree has another model than the target's present one
      * @param octets what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
+     * @param growth the bytes that it adds to the configuration; negative if it takes more away
      */
     public record Part(
             WorkingTree.BaseSnapshot ground,
@@ -57,7 +58,14 @@ public record Candidate(
             ConstraintIndexes indexes,
             List<Edit> edits,
             Optional<Migrated> migrated,
-            long octets) {
+            long octets,
+            long growth) {
+
+        /** The size of the configuration that it leads to. */
+        public long bytes() {
+            return ground.bytes() + growth;
+        }
+
         public WorkingTree tree() {
             return ground.tree();
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.engine.tree.TreeSize;
+import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -50,6 +52,8 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
  * loses its configuration in the same transaction.
  */
 public final class CandidateBuilder {
+    
+
     private final WorkingTrees trees;
     private final Plugins plugins;
     private final Authorizer authorizer;
@@ -63,6 +67,7 @@ public final class CandidateBuilder {
     private final Map<TargetId, Candidate.Part> parts = new LinkedHashMap<>();
     private final Map<TargetId, List<Link>> written = new HashMap<>();
     private final LinkCheck links;
+    private long removedBytes;
 
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
         this(catalogs, trees, pending, new Mistakes(pending.command()));
@@ -289,6 +294,8 @@ public final class CandidateBuilder {
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes) {
         WorkingTree tree = ground.tree();
+        long growth = TreeSize.growth(tip);
+        reserveForRemoved(Math.max(0, -growth));
         return new Candidate.Part(
                 ground,
                 modification,
@@ -296,7 +303,15 @@ public final class CandidateBuilder {
                 indexes,
                 TreeEdits.edits(tree.served().model(), tip),
                 targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
-                pending.command().dryRun() ? 0 : TreeFootprint.octets(tip));
+                pending.command().dryRun() ? 0 : TreeFootprint.octets(tip), growth);
+    }
+
+    /** A short request can delete much, and the transaction holds all of that as text. */
+    private void reserveForRemoved(long bytes) {
+        removedBytes += bytes;
+        if (bytes > 0 && Check.MEMORY.appliesTo(pending.command().source())) {
+            pending.memory().need(WorkingMemory.COPIES * removedBytes);
+        }
     }
 
     /** Whoever reviews a migration must see what else the command changes. What it leaves as it is must not confirm a guess. */

@@ -10,7 +10,6 @@ import dev.trimtab.engine.migration.MigrationResult;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.validation.Validator;
 import dev.trimtab.model.MigrationNote;
@@ -74,8 +73,7 @@ public final class OtherVersion {
                 snapshot.revision(),
                 snapshot.transaction(),
                 snapshot.time(),
-                TreeEdits.after(draft.finish()),
-                ConstraintIndexes.UNKNOWN);
+                TreeEdits.after(draft.finish()));
     }
 
     /**

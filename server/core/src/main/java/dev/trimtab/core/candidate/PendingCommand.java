@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
@@ -23,6 +24,7 @@ import java.util.function.BooleanSupplier;
  * @param result fails with {@link UnansweredException} when the candidate has further questions, and with {@link dev.trimtab.core.commit.OvertakenException}
  *     when it has to be built again
  * @param parts gets what its candidate changes, before the result
+ * @param memory of the request that it is for
  */
 public record PendingCommand(
         Command command,
@@ -32,8 +34,9 @@ public record PendingCommand(
         BooleanSupplier abandoned,
         CompletableFuture<CommitResult> result,
         Stopwatch stopwatch,
-        AtomicReference<Map<TargetId, Candidate.Part>> parts) {
-    /** A command that has not been built yet. */
+        AtomicReference<Map<TargetId, Candidate.Part>> parts,
+ WorkingMemory memory) {
+    /** A command that has not been built yet; called on the thread of its request. */
     public PendingCommand(
             Command command,
             IdempotencyKey key,
@@ -42,7 +45,7 @@ public record PendingCommand(
             BooleanSupplier abandoned,
             CompletableFuture<CommitResult> result,
             Stopwatch stopwatch) {
-        this(command, key, decoded, answers, abandoned, result, stopwatch, new AtomicReference<>(Map.of()));
+        this(command, key, decoded, answers, abandoned, result, stopwatch, new AtomicReference<>(Map.of()), WorkingMemory.current());
     }
 
     /** A command whose stages nobody looks at. */

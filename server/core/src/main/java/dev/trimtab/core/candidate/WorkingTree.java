@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.validation.ConstraintIndexes;
@@ -38,7 +39,7 @@ public final class WorkingTree {
     public WorkingTree(TargetId target, ServedModel served, Base base) {
         this.target = target;
         this.served = served;
-        this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN);
+        this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0);
         this.top = committed;
     }
 
@@ -57,6 +58,7 @@ public final class WorkingTree {
         private final DataTreeTip tip;
         private final DataTreeSnapshot snapshot;
         private final @Nullable NormalizedNode root;
+        private final long bytes;
         private volatile ConstraintIndexes indexes;
 
         private BaseSnapshot(
@@ -65,7 +67,8 @@ public final class WorkingTree {
                 DataTreeTip tip,
                 DataTreeSnapshot snapshot,
                 @Nullable NormalizedNode root,
-                ConstraintIndexes indexes) {
+ ConstraintIndexes indexes, long bytes) {
+ this.bytes = bytes;
             this.data = data;
             this.base = base;
             this.tip = tip;
@@ -85,6 +88,11 @@ public final class WorkingTree {
         /** The whole configuration; null while it is empty. */
         public @Nullable NormalizedNode root() {
             return root;
+        }
+
+        /** Its size, as {@link TreeSize} has it, without the root. */
+        long bytes() {
+            return bytes;
         }
 
         public WorkingTree tree() {
@@ -143,8 +151,8 @@ public final class WorkingTree {
         Base next = next(top.base, append);
         NormalizedNode root = part.tip().getRootNode().dataAfter();
         top = root != null && beginsNewTree(next)
-                ? ground(served.model().newTree(root), next, part.indexes())
-                : new BaseSnapshot(part.ground().data, next, part.tip(), part.modification(), root, part.indexes());
+                ? ground(served.model().newTree(root), next, part.indexes(), part.bytes())
+                : new BaseSnapshot(part.ground().data, next, part.tip(), part.modification(), root, part.indexes(), part.bytes());
     }
 
     private static boolean beginsNewTree(Base base) {
@@ -152,13 +160,13 @@ public final class WorkingTree {
     }
 
     /** The tree as it is now. Its own tip would move on with the next commit; that of an idle change stays. */
-    private BaseSnapshot ground(DataTree tree, Base base, ConstraintIndexes indexes) {
+    private BaseSnapshot ground(DataTree tree, Base base, ConstraintIndexes indexes, long bytes) {
         DataTreeSnapshot snapshot = tree.takeSnapshot();
         DataTreeModification idle = snapshot.newModification();
         idle.ready();
         try {
             NormalizedNode root = snapshot.readNode(YangInstanceIdentifier.of()).orElse(null);
-            return new BaseSnapshot(tree, base, tree.prepare(idle), snapshot, root, indexes);
+            return new BaseSnapshot(tree, base, tree.prepare(idle), snapshot, root, indexes, bytes);
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("a change of nothing does not fit target " + target, e);
         }
@@ -191,7 +199,7 @@ public final class WorkingTree {
         builtOn.data.commit(candidate);
         NormalizedNode root = candidate.getRootNode().dataAfter();
         committed =
-                ground(root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data, next, after);
+                ground(root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data, next, after, builtOn.bytes + TreeSize.growth(candidate));
         if (isTop) {
             top = committed;
         }
@@ -205,6 +213,6 @@ public final class WorkingTree {
     /** The committed state. */
     public TargetSnapshot snapshot(long transaction, Instant time) {
         return new TargetSnapshot(
-                target, served, committed.base.revision(), transaction, time, committed.snapshot, committed.indexes);
+                target, served, committed.base.revision(), transaction, time, committed.snapshot, committed.indexes, committed.bytes);
     }
 }

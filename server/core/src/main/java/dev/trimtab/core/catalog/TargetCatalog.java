@@ -1,5 +1,9 @@
 package dev.trimtab.core.catalog;
 
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
+import java.util.OptionalLong;
+import dev.trimtab.engine.schema.PathResolver;
+import org.opendaylight.yangtools.yang.common.QName;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -24,6 +28,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
+import dev.trimtab.engine.schema.Instance;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Reads {@code /system/targets} out of the tree of the target {@code system}. */
@@ -33,13 +40,28 @@ public final class TargetCatalog {
     private static final Set<Path> MODEL = Set.of(Path.parse("/model"), Path.parse("/version"));
 
     private final CatalogList list;
+ private final Instance entries;
+ private final QName nameLeaf;
+ private final NodeIdentifier quotaLeaf;
 
     public TargetCatalog(ServedModel system) {
         this.list = new CatalogList(system, TARGETS);
+        this.entries = PathResolver.resolve(system.model(), TARGETS);
+        this.nameLeaf = QName.create(entries.schema().qname(), "name");
+        this.quotaLeaf = new NodeIdentifier(QName.create(entries.schema().qname(), "quota"));
     }
 
     public static Path entry(TargetId target) {
         return TARGETS.parent().child(new PathElement("target", keys(target)));
+    }
+
+    /** A target's quota in a configuration of {@code system}; empty where it has none. */
+    public OptionalLong quotaBytes(TargetId target, @Nullable NormalizedNode root) {
+        return NormalizedNodes.findNode(root, entries.id().getPathArguments())
+                .flatMap(all -> NormalizedNodes.findNode(all, List.of(
+                        NodeIdentifierWithPredicates.of(entries.schema().qname(), nameLeaf, target.value()), quotaLeaf)))
+                .map(leaf -> OptionalLong.of(((Number) leaf.body()).longValue() << 20))
+                .orElse(OptionalLong.empty());
     }
 
     private static Map<String, String> keys(TargetId target) {

@@ -25,6 +25,8 @@ public enum Check {
     SETTINGS(PENDING_UNDO, UPGRADE),
     /** Another model or version of a target leaves no rule without its nodes. */
     RULE_PATHS(PENDING_UNDO),
+    /** What it adds fits into the quotas of its targets and into the heap. */
+    MEMORY(PENDING_UNDO, UPGRADE, STOP),
     /** A loop stays inside its rules. */
     GUARD_RAILS(PENDING_UNDO, UPGRADE),
     /** No commit that waits for confirmation locks the target. */

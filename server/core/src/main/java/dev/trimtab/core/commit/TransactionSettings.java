@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param operationsMax most operations in one command; default 10,000
  * @param queueMax most commands that wait for the committer; default 10,000
  * @param batchMax most commands in one entry of the log; default 512
- * @param idempotencyKeysMax newest keys remembered; default 100,000
+ * @param idempotencyKeysMax newest keys remembered; default 100,000, or one for each 8 KiB of a smaller heap
  * @param preparationsMax how often a command is prepared anew because what it needs, or was built on, has changed meanwhile; default 8
  * @param commitTimeout longest wait of a command until the committer takes it; default 5 s
  * @param patience how long everybody waits for a command that takes long to build, before the others go on without it; default 20 ms
@@ -27,12 +27,16 @@ public record TransactionSettings(
         boolean pipelined,
         ModelBounds models) {
     public static final TransactionSettings DEFAULT = new TransactionSettings(
-            10_000, 10_000, 512, 100_000, 8, Duration.ofSeconds(5), Duration.ofMillis(20), true, ModelBounds.DEFAULT);
+            10_000, 10_000, 512, keysForHeap(), 8, Duration.ofSeconds(5), Duration.ofMillis(20), true, ModelBounds.DEFAULT);
 
     public TransactionSettings {
         if (operationsMax < 1 || queueMax < 1 || batchMax < 1 || idempotencyKeysMax < 0 || preparationsMax < 1) {
             throw new IllegalArgumentException("a bound of the transaction service is below 1");
         }
+    }
+
+    private static int keysForHeap() {
+        return (int) Math.min(100_000, Runtime.getRuntime().maxMemory() / 8192);
     }
 
     public TransactionSettings withOperationsMax(int max) {

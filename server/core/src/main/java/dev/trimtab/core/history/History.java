@@ -1,5 +1,9 @@
 package dev.trimtab.core.history;
 
+import dev.trimtab.engine.tree.Edit;
+import java.util.stream.Stream;
+import dev.trimtab.engine.tree.TreeSize;
+import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -34,6 +38,9 @@ public final class History {
      * clocks are corrected.
      */
     private static final long DISORDER_SECONDS_MAX = 60;
+
+    /** A page ends with the transaction that takes it beyond so much memory. */
+    private static final long PAGE_BYTES_MAX = 4 << 20;
 
     private static final String HIDDEN = "the reason is shown to those who may read all of the target";
 
@@ -81,7 +88,7 @@ public final class History {
 
     /**
      * Transactions that changed something {@code principal} may see, the newest first. A page may have fewer than {@code max}, even none,
-     * although there is a next one: there is a bound to how many are looked at.
+     * although there is a next one: there is a bound to how many are looked at, and to their size.
      *
      * @param before index to begin below; {@code Long.MAX_VALUE} for the newest
      * @param max most transactions to give, 1 to {@value #PAGE_MAX}
@@ -92,6 +99,7 @@ public final class History {
         ReverseHistory log = backwards(filter, before);
         long added = filter.target().map(earlier::addedBy).orElse(0L);
         int looked = 0;
+ long bytes = 0;
         while (log.hasNext()) {
             Transaction transaction = log.next();
             if (transaction.index() < added) {
@@ -105,16 +113,31 @@ public final class History {
             }
             looked++;
             if (filter.fitsAuthorAndComment(transaction)) {
-                visible(principal, transaction)
-                        .filter(entry -> concerns(entry, filter, below))
-                        .ifPresent(entries::add);
+                Optional<Entry> entry = visible(principal, transaction).filter(one -> concerns(one, filter, below));
+                if (entry.isPresent()) {
+                    entries.add(entry.get());
+                    bytes += bytes(entry.get().transaction());
+                    WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
+                }
             }
-            if ((entries.size() == max || looked == LOOKED_AT_MAX) && log.hasNext()) {
+            if ((entries.size() == max || looked == LOOKED_AT_MAX || bytes > PAGE_BYTES_MAX) && log.hasNext()) {
                 return new Page(entries, OptionalLong.of(transaction.index()), Optional.empty());
             }
         }
         return new Page(
                 entries, OptionalLong.empty(), oldest().filter(oldest -> !isWellBefore(oldest.time(), filter.since())));
+    }
+
+    private static long bytes(Transaction transaction) {
+        return transaction.targets().values().stream()
+                .flatMap(change -> change.edits().stream())
+                .flatMap(edit -> switch (edit) {
+                    case Edit.Put(var _, String json, String before) ->
+                        before == null ? Stream.of(json) : Stream.of(json, before);
+                    case Edit.Delete(var _, String before) -> Stream.of(before);
+                })
+                .mapToLong(TreeSize::ofJson)
+                .sum();
     }
 
     /** Whether {@code time} is so long before {@code other} that it is also before it in the log. */
@@ -189,7 +212,10 @@ public final class History {
      */
     public static Transaction find(long index, ConfigStore store) {
         return store.transaction(index)
-                .map(TransactionCodec::decode)
+                .map(committed -> {
+                    WorkingMemory.current().need((WorkingMemory.COPIES + 2L) * committed.payload().length);
+                    return TransactionCodec.decode(committed);
+                })
                 .orElseThrow(() -> (index >= 1 && index < store.firstIndex() ? deleted(index, store) : notFound(index))
                         .asException());
     }

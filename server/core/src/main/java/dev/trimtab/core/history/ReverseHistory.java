@@ -5,7 +5,6 @@ import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,9 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
     /** The store searches for the beginning of each read of a target's transactions, so a long walk reads more and more at once. */
     private static final int OF_TARGET_AT_ONCE_MAX = 5_000;
 
-    private final ConfigStore store;
+    private static final long READ_BYTES_MAX = 4 << 20;
+
+ private final ConfigStore store;
     private final @Nullable TargetId target;
     private final Deque<CommittedTransaction> read = new ArrayDeque<>();
     private long below;
@@ -58,13 +59,20 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
     }
 
     private List<CommittedTransaction> all() {
-        List<CommittedTransaction> upwards = new ArrayList<>();
+        Deque<CommittedTransaction> downwards = new ArrayDeque<>();
+        long bytes = 0;
         for (long next = Math.max(1, below - READ_AT_ONCE); next < below; ) {
-            List<CommittedTransaction> some = store.read(next, Math.toIntExact(below - next));
-            upwards.addAll(some);
-            next = some.getLast().index() + 1;
+            for (CommittedTransaction one : store.read(next, Math.toIntExact(below - next))) {
+                next = one.index() + 1;
+                if (one.index() < below) { // otherwise what was wanted is deleted
+                    downwards.addFirst(one);
+                    bytes += one.payload().length;
+                }
+            }
+            while (bytes > READ_BYTES_MAX && downwards.size() > 1) {
+                bytes -= downwards.removeLast().payload().length;
+            }
         }
-        upwards.removeIf(transaction -> transaction.index() >= below); // what was wanted is deleted
-        return upwards.reversed();
+        return List.copyOf(downwards);
     }
 }

@@ -37,7 +37,7 @@ public record Transaction(
     }
 
     /** The same, saying where something was changed and not what. */
-    Transaction withoutEdits() {
+    public Transaction withoutEdits() {
         Map<TargetId, TargetChange> bare = new TreeMap<>();
         targets.forEach(
                 (target, change) -> bare.put(target, new TargetChange(change.model(), change.revision(), List.of())));

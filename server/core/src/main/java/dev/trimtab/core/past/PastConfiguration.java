@@ -1,5 +1,9 @@
 package dev.trimtab.core.past;
 
+import dev.trimtab.engine.tree.Edit;
+import java.util.List;
+import dev.trimtab.engine.tree.TreeSize;
+import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.Models;
@@ -14,8 +18,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
-/** A configuration on the way back: the present one with some of its changes undone. Immutable. */
-record PastConfiguration(ServedModel served, DataTreeSnapshot tree) {
+/**
+ * A configuration on the way back: the present one with some of its changes undone. Immutable.
+ *
+ * @param ownBytes about what it does not share with the present one
+ */
+record PastConfiguration(ServedModel served, DataTreeSnapshot tree, long ownBytes) {
+    PastConfiguration(ServedModel served, DataTreeSnapshot tree) {
+        this(served, tree, 0);
+    }
+
 
     /**
      * The configuration before a change that led to this one.
@@ -29,14 +41,16 @@ record PastConfiguration(ServedModel served, DataTreeSnapshot tree) {
     }
 
     private static PastConfiguration before(Migrated migrated, ServedModel served) {
-        LoadedModel model = served.model();
+        long bytes = TreeSize.ofJson(migrated.config());
+ WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
+ LoadedModel model = served.model();
         Instance root = Instance.root(model);
         byte[] config = migrated.config().getBytes(StandardCharsets.UTF_8);
         Decoded decoded = JsonReader.readAnnotated(model, root, config, true);
         var draft = new TreeDraft(model.newTree().takeSnapshot().newModification());
         TreeEdits.put(draft, model, root, Objects.requireNonNull(decoded.node(), "a stored configuration"));
         TreeEdits.annotate(draft, model, decoded.annotations());
-        return new PastConfiguration(served, TreeEdits.after(draft.finish()));
+        return new PastConfiguration(served, TreeEdits.after(draft.finish()), bytes);
     }
 
     /** A target without configuration gets another model without a migration. */
@@ -52,7 +66,17 @@ record PastConfiguration(ServedModel served, DataTreeSnapshot tree) {
     }
 
     private PastConfiguration without(TargetChange change) {
-        return new PastConfiguration(
-                served, TreeEdits.applied(tree, served.model(), TreeEdits.reverse(change.edits())));
+        List<Edit> back = TreeEdits.reverse(change.edits());
+        long bytes = Math.max(0, ownBytes + back.stream().mapToLong(PastConfiguration::growth).sum());
+        WorkingMemory.current().need(bytes);
+        return new PastConfiguration(served, TreeEdits.applied(tree, served.model(), back), bytes);
+    }
+
+    private static long growth(Edit edit) {
+        return switch (edit) {
+            case Edit.Put(var _, String json, String before) ->
+                TreeSize.ofJson(json) - (before == null ? 0 : TreeSize.ofJson(before));
+            case Edit.Delete(var _, String before) -> -TreeSize.ofJson(before);
+        };
     }
 }

@@ -1,5 +1,8 @@
 package dev.trimtab.core.past;
 
+import dev.trimtab.engine.tree.TreeSize;
+import dev.trimtab.core.memory.WorkingMemory;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
@@ -163,6 +166,11 @@ public final class PastService {
         boolean forwards = from.compareTo(to) <= 0;
         VisibleTarget newer = read(principal, target, forwards ? to : from);
         VisibleTarget older = ownBefore(newer, forwards ? from : to);
+        WorkingMemory.current()
+                .need(WorkingMemory.COPIES
+                        * TreeSize.ofDifference(
+                                older.view().snapshot().read(YangInstanceIdentifier.of()).orElse(null),
+                                newer.view().snapshot().read(YangInstanceIdentifier.of()).orElse(null)));
         // What is hidden at either end is hidden in the difference.
         return forwards
                 ? Difference.of(older, new VisibleTarget(newer.view(), older.visibility()))
@@ -191,7 +199,7 @@ public final class PastService {
                 break; // nobody can read any more what it and the ones before it set
             }
             if (search.look(transaction.index(), change)) {
-                transactions.add(transaction);
+                transactions.add(transaction.withoutEdits());
             }
         }
         List<Blame.Leaf> found = new ArrayList<>();
@@ -204,6 +212,9 @@ public final class PastService {
         if (matches.isEmpty()) {
             throw new Failure.NotFound(path + " does not exist").asException();
         }
+        WorkingMemory.current()
+                .need(WorkingMemory.COPIES
+                        * matches.stream().mapToLong(match -> TreeSize.of(match.node())).sum());
         Map<Path, String> leaves = new LinkedHashMap<>();
         for (Match match : matches) {
             Leaves.texts(match.instance(), match.node(), BlameSearch.STORED, present.visibility(), (leaf, json) -> {

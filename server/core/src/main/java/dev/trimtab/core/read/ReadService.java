@@ -164,6 +164,14 @@ public final class ReadService {
         return targets.find(seen.snapshot().target()).flatMap(now -> now.reportedSince(seen));
     }
 
+    /** A view with what was reported then, and the configuration of now; the same view if the target has another model by now. */
+    public TargetView withPresentConfiguration(TargetView seen) {
+        return targets.findLoaded(seen.snapshot().target())
+                .filter(now -> now.model().equals(seen.model()))
+                .map(now -> seen.with(now.snapshot()))
+                .orElse(seen);
+    }
+
     /** What changes from here on; a follower filters it by what its principal may see. */
     public ChangeFeed feed() {
         return targets.feed();

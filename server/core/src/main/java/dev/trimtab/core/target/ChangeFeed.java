@@ -33,9 +33,13 @@ public final class ChangeFeed {
 
     private record Held(Change change, long octets) {}
 
-    /** A feed that takes at most a 32nd of the heap, but may take 32 MiB of any. */
+    /** A feed that takes at most a 32nd of the heap, or a 16th up to 32 MiB. */
     public ChangeFeed(int capacity) {
-        this(capacity, Math.max(OCTETS_LEAST, Runtime.getRuntime().maxMemory() / HEAP_SHARE));
+        this(capacity, octetsMax(Runtime.getRuntime().maxMemory()));
+ }
+
+ private static long octetsMax(long heap) {
+ return Math.max(heap / HEAP_SHARE, Math.min(OCTETS_LEAST, 2 * heap / HEAP_SHARE));
     }
 
     /**

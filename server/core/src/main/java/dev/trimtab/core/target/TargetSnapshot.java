@@ -22,6 +22,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
  * @param transaction index of the transaction that led here; 0 for a target that was never configured
  * @param time when that transaction was committed
  * @param indexes what validation knows about the tree
+ * @param bytes its size, as {@link dev.trimtab.engine.tree.TreeSize} has it; 0 for one that was never the present configuration
  */
 public record TargetSnapshot(
         TargetId target,
@@ -30,7 +31,8 @@ public record TargetSnapshot(
         long transaction,
         Instant time,
         DataTreeSnapshot intended,
-        ConstraintIndexes indexes) {
+        ConstraintIndexes indexes,
+ long bytes) {
 
     /** A configuration of which validation knows nothing yet. */
     public TargetSnapshot(
@@ -40,7 +42,7 @@ public record TargetSnapshot(
             long transaction,
             Instant time,
             DataTreeSnapshot intended) {
-        this(target, served, revision, transaction, time, intended, ConstraintIndexes.UNKNOWN);
+        this(target, served, revision, transaction, time, intended, ConstraintIndexes.UNKNOWN, 0);
     }
 
     public LoadedModel model() {

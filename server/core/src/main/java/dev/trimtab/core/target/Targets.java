@@ -1,5 +1,6 @@
 package dev.trimtab.core.target;
 
+import java.util.concurrent.atomic.AtomicLong;
 import dev.trimtab.core.target.TargetView.OperationalSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -46,12 +47,27 @@ public final class Targets {
     private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<TargetSnapshot>> followers = new CopyOnWriteArrayList<>();
     private final Set<TargetId> loading = ConcurrentHashMap.newKeySet();
+    private final AtomicLong bytes = new AtomicLong();
     private final ChangeFeed feed;
     private final Object writers = new Object();
 
     /** @param feed gets every change, in the order in which the views change */
     public Targets(ChangeFeed feed) {
         this.feed = feed;
+    }
+
+    /** The size of all configurations, as {@link dev.trimtab.engine.tree.TreeSize} has it. */
+    public long bytes() {
+        return bytes.get();
+    }
+
+    /** The size of one configuration; 0 for a target that does not exist. */
+    public long bytes(TargetId target) {
+        return bytes(views.get(target));
+    }
+
+    private static long bytes(@Nullable TargetView view) {
+        return view == null ? 0 : view.snapshot().bytes();
     }
 
     public ChangeFeed feed() {
@@ -97,7 +113,7 @@ public final class Targets {
     /** Until {@link #endLoading} the target has no trees, and nobody is told of its settings. */
     public void beginLoading(TargetId target) {
         loading.add(target);
-        views.remove(target);
+        bytes.addAndGet(-bytes(views.remove(target)));
     }
 
     public void endLoading(TargetId target) {
@@ -169,7 +185,8 @@ public final class Targets {
             }
             TargetView view =
                     views.merge(snapshot.target(), TargetView.of(snapshot), (present, _) -> present.with(snapshot));
-            if (before != null || !edits.isEmpty()) {
+            bytes.addAndGet(snapshot.bytes() - bytes(before));
+ if (before != null || !edits.isEmpty()) {
                 feed.publish(
                         octets,
                         sequence -> new Change(
@@ -288,7 +305,7 @@ public final class Targets {
 
     public void remove(TargetId target) {
         synchronized (writers) {
-            views.remove(target);
+            bytes.addAndGet(-bytes(views.remove(target)));
             operational.remove(target);
         }
         letGo(target);

@@ -10,8 +10,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateNode;
 
 /** What a tree takes of the heap that it does not share with the tree before it. */
 public final class TreeFootprint {
-    /** A stored leaf, entry or container with its text. */
-    private static final long NODE_OCTETS = 100;
+    
     /** One place in a map that is copied. */
     private static final long COPIED_OCTETS = 48;
     /** A list that the system orders shares all but the way to what changed. */
@@ -34,7 +33,7 @@ public final class TreeFootprint {
         }
         return switch (node.modificationType()) {
             case UNMODIFIED, DELETE, DISAPPEARED -> 0;
-            case WRITE -> written(after);
+            case WRITE -> TreeSize.of(after);
             case APPEARED, SUBTREE_MODIFIED -> copied(after) + below(node, after);
         };
     }
@@ -44,19 +43,11 @@ public final class TreeFootprint {
             return node.childNodes().stream().mapToLong(TreeFootprint::octets).sum();
         } catch (VerifyException _) {
             // yangtools 14.0.23 cannot list a container that was deleted in vain and then written to.
-            return written(after);
+            return TreeSize.of(after);
         }
     }
 
-    private static long written(NormalizedNode node) {
-        long octets = NODE_OCTETS;
-        if (node instanceof NormalizedNodeContainer<?> container) {
-            for (NormalizedNode child : container.body()) {
-                octets += written(child);
-            }
-        }
-        return octets;
-    }
+    
 
     private static long copied(NormalizedNode node) {
         return switch (node) {

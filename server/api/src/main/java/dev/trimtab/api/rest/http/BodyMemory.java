@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.http;
 
+import io.javalin.http.Context;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.engine.failure.Failure;
 import jakarta.servlet.Filter;
@@ -15,10 +16,20 @@ import java.io.IOException;
 
 /** Charges the body of every request to the {@link RequestMemory} while a handler reads it, until the request is answered. */
 public record BodyMemory(RequestMemory memory) implements Filter {
+    private static final String LEASE = BodyMemory.class.getName();
+    
+    /** Says whose request it is, once that is known. */
+    static void isOf(Context ctx, String user) {
+        if (ctx.req().getAttribute(LEASE) instanceof RequestMemory.Lease body) {
+            body.isOf(user);
+        }
+    }
+
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         try (RequestMemory.Lease lease = memory.lease()) {
+            request.setAttribute(LEASE, lease);
             chain.doFilter(
                     new HttpServletRequestWrapper((HttpServletRequest) request) {
                         @Override

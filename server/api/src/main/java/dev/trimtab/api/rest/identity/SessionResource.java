@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.identity;
 
+import dev.trimtab.api.rest.http.RequestLimits;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.HEAD;
 
@@ -18,7 +19,6 @@ import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Origins;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
-import dev.trimtab.api.rest.http.RequestRate;
 import dev.trimtab.api.rest.http.TagList;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
@@ -46,18 +46,18 @@ public final class SessionResource {
     private final Sessions sessions;
     private final People people;
     private final Origins origins;
-    private final RequestRate rate;
+    private final RequestLimits limits;
     private final ProviderResource provider;
     private final RequestAudit audit;
 
     public SessionResource(
-            Identities identities, Origins origins, RequestRate rate, ProviderResource provider, Audit audit) {
+            Identities identities, Origins origins, RequestLimits limits, ProviderResource provider, Audit audit) {
         this.provider = provider;
         this.audit = new RequestAudit(audit);
         this.authenticator = identities.authenticator();
         this.sessions = identities.sessions();
         this.people = identities.people();
-        this.rate = rate;
+        this.limits = limits;
         this.origins = origins;
     }
 
@@ -73,8 +73,7 @@ public final class SessionResource {
     public Handler conditional(ForPrincipal handler) {
         return ctx -> {
             Principal principal = authenticator.authenticate(credentials(ctx), origin(ctx));
-            rate.count(principal.subject());
-            handler.handle(ctx, principal);
+            limits.handle(ctx, principal, handler);
         };
     }
 

@@ -1,0 +1,39 @@
+package dev.trimtab.core.memory;
+
+import dev.trimtab.engine.failure.Failure;
+import java.time.Duration;
+
+/**
+ * The memory that one request needs beside its body: for an answer that is built as a whole, for transactions that it reads, or for what
+ * it deletes. The edge gives it back when the request ends. Thread-safe.
+ */
+@FunctionalInterface
+public interface WorkingMemory {
+    /** Bytes of memory for each byte of configuration that is turned into a transaction or an answer. */
+    int COPIES = 4;
+
+    /** The edges bind it while a request is handled. */
+    ScopedValue<WorkingMemory> OF_REQUEST = ScopedValue.newInstance();
+
+    /** For workflows, Git and other work of the server's own. */
+    WorkingMemory OF_SERVER = bytes -> {
+        if (bytes > Runtime.getRuntime().maxMemory() / 4) {
+            throw new Failure.Throttled(
+                            "this needs more than a quarter of the heap; do it in smaller parts, or give the server a larger heap",
+                            Duration.ofMinutes(1))
+                    .asException();
+        }
+    };
+
+    /** That of the request that this thread handles. */
+    static WorkingMemory current() {
+        return OF_REQUEST.orElse(OF_SERVER);
+    }
+
+    /**
+     * Reserves memory. Calls do not add up: the largest one counts.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Throttled} if there is not so much
+     */
+    void need(long bytes);
+}
