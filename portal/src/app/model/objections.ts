@@ -24,6 +24,7 @@ export function findingsOf({ violations, objections = [] }: { violations: Violat
 const HEADINGS: Record<string, string | undefined> = {
   'deny settings': 'These settings cannot work',
   'deny rule-paths': 'A rule would no longer apply',
+  'deny memory': 'There is no room for this',
   'deny guard-rails': 'A guard rail does not allow this',
   'deny lock': 'Another commit has to be confirmed or undone first',
   'deny ownership': 'This has to be changed in Git',

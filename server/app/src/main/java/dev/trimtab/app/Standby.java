@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.api.instruments.LogLevels;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.audit.OwnTerms;
 import dev.trimtab.app.start.ServerConfig;
@@ -86,6 +87,7 @@ final class Standby implements AutoCloseable {
                             .withOperationsMax(config.limits().setOperationsMax())
                             .withModels(config.limits().models())));
             transactions.follow(checkpoints, () -> held.get());
+ parts.keep(new LogLevels(targets));
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;

@@ -67,7 +67,8 @@ final class Notifications {
         if (next.getUpdateCount() > 0 || next.getDeleteCount() > 0) {
             outbox.send(next.build(), extensions);
             next = fresh();
-            bytes = 0;
+ bytes = 0;
+ outbox.awaitRoom();
         }
     }
 }

@@ -19,8 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Used by the stream's one thread.
  */
 final class Outbox {
-    /** For each byte of a response that waits: its objects, and the one before it in the transport. */
-    private static final int WAITING_COST = 8;
+    
 
     private final ServerCallStreamObserver<SubscribeResponse> observer;
     private final Duration stallMax;
@@ -45,10 +44,10 @@ final class Outbox {
         }
     }
 
-    /** @throws dev.trimtab.engine.failure.FailureException with {@code Throttled} when the client has stalled */
-    void send(Notification notification, List<Extension> extensions) throws InterruptedException {
-        send(SubscribeResponse.newBuilder()
-                .setUpdate(notification)
+    /** Sends at once; {@link #awaitRoom} comes before the next one. */
+    void send(Notification notification, List<Extension> extensions) {
+ send(SubscribeResponse.newBuilder()
+.setUpdate(notification)
                 .addAllExtension(extensions)
                 .build());
     }
@@ -59,14 +58,24 @@ final class Outbox {
                 .setSyncResponse(true)
                 .addAllExtension(extensions)
                 .build());
+        awaitRoom();
     }
 
-    private void send(SubscribeResponse response) throws InterruptedException {
-        if (!observer.isReady()) {
- memory.need((long) WAITING_COST * response.getSerializedSize());
- awaitReady();
-        }
+    private void send(SubscribeResponse response) {
+        memory.unsent(response.getSerializedSize());
         observer.onNext(response);
+    }
+
+    /**
+     * Waits until the client has taken what was sent. Meanwhile only its bytes are kept, not its objects.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Throttled} when the client has stalled
+     */
+    void awaitRoom() throws InterruptedException {
+        if (!observer.isReady()) {
+            awaitReady();
+        }
+        memory.unsent(0);
     }
 
     private void awaitReady() throws InterruptedException {
@@ -89,9 +98,7 @@ final class Outbox {
 
     /** Says that the stream has nothing to send for now, so that it holds no memory for that. */
     void idle() {
-        if (observer.isReady()) {
-            memory.release();
-        }
+        memory.release();
     }
 
     void complete() {

@@ -105,7 +105,9 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
             }
         } catch (RuntimeException e) {
             outbox.fail(GnmiFailures.ofRead(e));
-        }
+ } finally {
+ outbox.idle();
+ }
  }
 
     private synchronized SubscriptionPlan begin(SubscribeRequest request) {

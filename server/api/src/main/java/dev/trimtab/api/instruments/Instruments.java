@@ -23,7 +23,7 @@ public final class Instruments implements AutoCloseable {
 
     /** Counts and traces only; see {@link #serve}. */
     public Instruments(TelemetrySettings settings) {
-        this.tracing = new Tracing(settings.otlp(), settings.tracedPercent());
+        this.tracing = new Tracing(settings.otlp());
         if (settings.hasJsonLog()) {
             JsonLog.install(tracing.timelines());
         }

@@ -23,8 +23,11 @@ import org.slf4j.event.KeyValuePair;
 
 /** Writes the log as JSON lines in the Elastic Common Schema, with transaction and trace. Whatever may quote a value is left out. */
 public final class JsonLog extends EcsEncoder {
-    /** The words of backends, and the identities of subscribers. */
-    private static final Set<String> WITH_VALUES = Set.of("reason", "result", "object", "imsi");
+    /** The keys whose values are names, paths and numbers. All others may quote a value, and are left out. */
+    static final Set<String> WITHOUT_VALUES = Set.of("""
+            adapter byte bytes certificate cluster commit controller core differences edge failures file first folder from index
+            instance issuer kept kind leaves loop member model ms part path plugin port principal reference release repository
+            revision segment system target targets term tls to transaction user version workflow""".split("\\s+"));
 
     private static final Pattern OF_THE_PLATFORM =
             Pattern.compile("java\\.(.*Error|nio\\..*|net\\.(Bind|Connect|Socket).*|io\\.IOException)");
@@ -32,7 +35,7 @@ public final class JsonLog extends EcsEncoder {
 
     private final Timelines timelines;
 
-    private JsonLog(Timelines timelines) {
+    JsonLog(Timelines timelines) {
         this.timelines = timelines;
     }
 
@@ -58,7 +61,7 @@ public final class JsonLog extends EcsEncoder {
         plain.setLevel(event.getLevel());
         plain.setLoggerName(event.getLoggerName());
         plain.setThreadName(event.getThreadName());
-        plain.setMessage(event.getFormattedMessage());
+        plain.setMessage(event.getMessage()); // without its arguments
         plain.setMDCPropertyMap(fields(event));
         return super.encode(plain);
     }
@@ -71,7 +74,7 @@ public final class JsonLog extends EcsEncoder {
             fields.put("span.id", span.getSpanId());
         }
         for (KeyValuePair pair : Objects.requireNonNullElse(event.getKeyValuePairs(), List.<KeyValuePair>of())) {
-            if (!WITH_VALUES.contains(pair.key)) {
+            if (WITHOUT_VALUES.contains(pair.key)) {
                 fields.put("trimtab." + pair.key, String.valueOf(pair.value));
             }
             if (pair.key.equals("transaction") && pair.value instanceof Long transaction) {

@@ -1,6 +1,6 @@
 package dev.trimtab.api.instruments;
 
-import java.net.URI;
+import dev.trimtab.api.trace.OtlpSettings;
 import java.util.Optional;
 
 /**
@@ -10,9 +10,9 @@ import java.util.Optional;
  * @param metricsPort where metrics are served without a token; {@code metrics-port}, default 0 for nowhere
  * @param hasJsonLog {@code log-format}, {@code text} or {@code json}
  * @param otlp where traces are sent; {@code otlp-endpoint}, default nowhere
- * @param tracedPercent of the calls that bring no trace; {@code otlp-sample-percent}, default 100
+ 
  */
 public record TelemetrySettings(
-        String metricsAddress, int metricsPort, boolean hasJsonLog, Optional<URI> otlp, int tracedPercent) {
-    public static final TelemetrySettings DEFAULT = new TelemetrySettings("127.0.0.1", 0, false, Optional.empty(), 100);
+        String metricsAddress, int metricsPort, boolean hasJsonLog, Optional<OtlpSettings> otlp) {
+    public static final TelemetrySettings DEFAULT = new TelemetrySettings("127.0.0.1", 0, false, Optional.empty());
 }

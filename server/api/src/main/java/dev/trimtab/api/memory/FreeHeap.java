@@ -19,20 +19,25 @@ final class FreeHeap implements LongPredicate {
             .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
             .toList();
 
-    private long collected = System.nanoTime() - BETWEEN_COLLECTIONS.toNanos();
+    private long live;
+ private long collected = System.nanoTime() - BETWEEN_COLLECTIONS.toNanos();
 
-    /** A heap that looks full may be full of garbage, so it is collected before the answer is no. */
+    /** A heap that looks full may be full of garbage. So it is collected, and what is left then counts until the next time. */
     @Override
     public synchronized boolean test(long bytes) {
-        if (!fits(bytes) && System.nanoTime() - collected >= BETWEEN_COLLECTIONS.toNanos()) {
+        double usable = USABLE * Runtime.getRuntime().maxMemory();
+        if (used() + bytes <= usable) {
+            return true;
+        }
+        if (System.nanoTime() - collected >= BETWEEN_COLLECTIONS.toNanos()) {
             System.gc();
             collected = System.nanoTime();
+            live = used();
         }
-        return fits(bytes);
+        return live + bytes <= usable;
     }
 
-    private boolean fits(long bytes) {
-        long used = old.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
-        return used + bytes <= USABLE * Runtime.getRuntime().maxMemory();
+    private long used() {
+        return old.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
     }
 }

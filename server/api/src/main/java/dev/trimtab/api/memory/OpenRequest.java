@@ -12,6 +12,7 @@ public final class OpenRequest implements WorkingMemory, AutoCloseable {
     private final Shares.Lease open;
     private final RequestMemory.Lease work;
     private long reserved;
+ private long unsent;
     private boolean isClosed;
 
     /**
@@ -35,7 +36,7 @@ public final class OpenRequest implements WorkingMemory, AutoCloseable {
         long wanted = bytes + bytes / 16; // callers ask again as their answer grows
         try {
             work.add(wanted - reserved);
-            work.requireFreeHeap();
+            work.requireFreeHeapToRead();
             reserved = wanted;
         } catch (RequestMemory.ExhaustedException e) {
             reserved = 0;
@@ -45,6 +46,20 @@ public final class OpenRequest implements WorkingMemory, AutoCloseable {
                                     + " MB); do it in smaller parts, or give the server a larger heap",
                             RequestMemory.RETRY)
                     .asException();
+        }
+    }
+
+    /**
+     * Charges a message that the transport keeps until the client has read it; 0 when it has. It counts until then even if the call has
+     * ended.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Throttled} if the user's share is used
+     */
+    public synchronized void unsent(long bytes) {
+        long charged = bytes > FREE_BYTES ? bytes : 0;
+        if (charged != unsent) {
+            open.add(charged - unsent);
+            unsent = charged;
         }
     }
 

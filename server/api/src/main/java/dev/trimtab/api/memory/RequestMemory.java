@@ -113,11 +113,20 @@ public final class RequestMemory {
 
         /** To be called before the request is parsed: refuses a large one if the configurations have filled the heap. */
         public void requireFreeHeap() {
+            requireFreeHeap(0);
+        }
+
+        /** The same with 15 % of the heap more, so that reads and deletes go on when large writes do not. */
+        void requireFreeHeapToRead() {
+            requireFreeHeap(capacity * 3 / 10);
+        }
+
+        private void requireFreeHeap(long headroom) {
             long wanted;
             synchronized (RequestMemory.this) {
                 wanted = held > SMALL ? used : 0;
             }
-            if (wanted > 0 && !isFree.test(wanted)) {
+            if (wanted > 0 && !isFree.test(wanted - headroom)) {
                 close();
                 throw new ExhaustedException(
                         "the heap is too full for this request; send it again later or in smaller parts, delete"

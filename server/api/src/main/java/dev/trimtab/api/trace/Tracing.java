@@ -1,5 +1,7 @@
 package dev.trimtab.api.trace;
 
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.core.start.StartException;
 import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.store.BackendId;
@@ -17,7 +19,8 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
-import java.net.URI;
+import dev.trimtab.connections.Tls;
+import javax.net.ssl.X509TrustManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,23 +42,34 @@ public final class Tracing implements AutoCloseable {
     private final SdkTracerProvider provider;
     private final Tracer tracer;
 
-    /**
-     * Begins to trace.
-     *
-     * @param endpoint of OTLP over HTTP, without {@code /v1/traces}
-     * @param percent of the calls without a trace of their own that get one
-     */
-    public Tracing(Optional<URI> endpoint, int percent) {
+    /** Begins to trace; throws {@link StartException} if a file of the settings cannot be used. */
+    public Tracing(Optional<OtlpSettings> settings) {
         var builder = SdkTracerProvider.builder().setSampler(Sampler.alwaysOff());
-        endpoint.ifPresent(url -> builder.setSampler(Sampler.parentBased(Sampler.traceIdRatioBased(percent / 100.0)))
-                .addResource(Resource.builder().put("service.name", "trimtab").build())
-                .addSpanProcessor(BatchSpanProcessor.builder(OtlpHttpSpanExporter.builder()
-                                .setEndpoint(url + "/v1/traces")
-                                .build())
+        settings.ifPresent(otlp -> builder.setSampler(Sampler.parentBased(Sampler.traceIdRatioBased(otlp.percent() / 100.0)))
+                .addResource(Resource.builder()
+                        .put("service.name", "trimtab")
+                        .put("service.instance.id", otlp.node())
+                        .build())
+                .addSpanProcessor(BatchSpanProcessor.builder(exporter(otlp))
                         .setScheduleDelay(EXPORT_INTERVAL)
                         .build()));
         this.provider = builder.build();
         this.tracer = provider.get("dev.trimtab");
+    }
+
+    private static OtlpHttpSpanExporter exporter(OtlpSettings otlp) {
+        var _ = otlp.readHeaders(); // a wrong file stops the start
+        var exporter = OtlpHttpSpanExporter.builder()
+                .setEndpoint(otlp.endpoint() + "/v1/traces")
+                .setHeaders(otlp::readHeaders);
+        try {
+            otlp.authorities()
+                    .map(Tls::trusting)
+                    .ifPresent(tls -> exporter.setSslContext(tls.context(), (X509TrustManager) tls.trustManager()));
+        } catch (CredentialsException e) {
+            throw new StartException("setting otlp-authorities is wrong: " + e.getMessage(), e);
+        }
+        return exporter.build();
     }
 
     public Timelines timelines() {

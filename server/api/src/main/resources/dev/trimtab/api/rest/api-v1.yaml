@@ -2229,6 +2229,7 @@ paths:
                         dial: {type: string}
                         path: {type: string}
                         status: {type: string, enum: [ok, unavailable, failed], description: How the last query went.}
+                        error: {type: string, description: Why this instance has failed although the query has not.}
                         units: {type: string}
                         value: {description: The last number or boolean that is known.}
                         time: {type: string, format: date-time, description: When it was read.}

@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.memory.Shares;
 import static dev.trimtab.api.gnmi.GnmiClient.getRequest;
 import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
@@ -92,7 +93,7 @@ class ConsistencyTest extends GnmiTest {
     void samplesDoNotDrift() {
         var path =
                 new SubscribedPath(dev.trimtab.model.Path.ROOT, "", true, Duration.ofNanos(100), false, Duration.ZERO);
-        var sampler = new Sampler(0, path, 0);
+        var sampler = new Sampler(0, path, 0, new Shares("memory", 1 << 20).lease("user"));
         for (long due = 100; due <= 10_000; due += 100) {
             sampler.begin(due + 7);
             assertThat(sampler.until(due + 7)).isEqualTo(93);

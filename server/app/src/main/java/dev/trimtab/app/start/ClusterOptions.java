@@ -100,7 +100,7 @@ final class ClusterOptions {
         }
     }
 
-    private static String name(@Nullable String given) {
+    static String name(@Nullable String given) {
         if (given == null) {
             return hostName().filter(NAME.asMatchPredicate()).orElse("node");
         }

@@ -1,5 +1,6 @@
 package dev.trimtab.app.start;
 
+import dev.trimtab.api.trace.OtlpSettings;
 import static dev.trimtab.connections.Tls.trusting;
 
 import dev.trimtab.api.audit.AuditSettings;
@@ -387,8 +388,29 @@ public record ServerConfig(
                     text("metrics-address", "127.0.0.1"),
                     number("metrics-port", 0, 65535, 0),
                     format.equals("json"),
-                    url("otlp-endpoint"),
-                    number("otlp-sample-percent", 0, 100, 100));
+                    otlp());
+        }
+
+        private Optional<OtlpSettings> otlp() {
+            @Nullable String endpoint = optional("otlp-endpoint");
+            Optional<Path> headers = file("otlp-headers");
+            Optional<Path> authorities = file("otlp-authorities");
+            int percent = number("otlp-sample-percent", 0, 100, 100);
+            if (endpoint == null) {
+                if (headers.isPresent() || authorities.isPresent()) {
+                    throw new StartException("setting otlp-endpoint is missing, and its headers and CA certificates need it");
+                }
+                return Optional.empty();
+            }
+            if (!endpoint.matches(ORIGIN + "(/[\\w.~-]+)*") || endpoint.endsWith("/v1/traces")) {
+                throw new StartException("setting otlp-endpoint is '" + endpoint
+                        + "', which is no address such as https://collector.example.org:4318, without /v1/traces");
+            }
+            if (authorities.isPresent() && !endpoint.startsWith("https:")) {
+                throw new StartException("setting otlp-authorities needs an otlp-endpoint with https");
+            }
+            return Optional.of(new OtlpSettings(
+                    URI.create(endpoint), headers, authorities, percent, ClusterOptions.name(values.get("cluster-name"))));
         }
 
         Optional<TlsSettings> tls() {

@@ -45,7 +45,7 @@ public record PendingCommand(
             BooleanSupplier abandoned,
             CompletableFuture<CommitResult> result,
             Stopwatch stopwatch) {
-        this(command, key, decoded, answers, abandoned, result, stopwatch, new AtomicReference<>(Map.of()), WorkingMemory.current());
+        this(command, key, decoded, answers, abandoned, result, stopwatch, new AtomicReference<>(Map.of()), WorkingMemory.OF_REQUEST.orElse(WorkingMemory.OF_SERVER));
     }
 
     /** A command whose stages nobody looks at. */

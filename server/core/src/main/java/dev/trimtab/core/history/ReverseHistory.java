@@ -21,7 +21,8 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
     private final @Nullable TargetId target;
     private final Deque<CommittedTransaction> read = new ArrayDeque<>();
     private long below;
-    private int ofTargetAtOnce = READ_AT_ONCE;
+    private int ofAllAtOnce = 2;
+ private int ofTargetAtOnce = READ_AT_ONCE;
 
     private ReverseHistory(ConfigStore store, @Nullable TargetId target, long below) {
         this.store = store;
@@ -40,9 +41,11 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
     }
 
     @Override
-    protected @Nullable Transaction computeNext() {
+    @SuppressWarnings("ThreadPriorityCheck") // nothing else takes a virtual thread off its processor
+ protected @Nullable Transaction computeNext() {
         if (read.isEmpty()) {
-            read.addAll(target == null ? all() : ofTarget(target));
+            Thread.yield(); // a long walk must not keep other requests from its processor
+ read.addAll(target == null ? all() : ofTarget(target));
         }
         if (read.isEmpty()) {
             return endOfData();
@@ -61,7 +64,7 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
     private List<CommittedTransaction> all() {
         Deque<CommittedTransaction> downwards = new ArrayDeque<>();
         long bytes = 0;
-        for (long next = Math.max(1, below - READ_AT_ONCE); next < below; ) {
+        for (long next = Math.max(1, below - ofAllAtOnce); next < below; ) {
             for (CommittedTransaction one : store.read(next, Math.toIntExact(below - next))) {
                 next = one.index() + 1;
                 if (one.index() < below) { // otherwise what was wanted is deleted
@@ -73,6 +76,7 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
                 bytes -= downwards.removeLast().payload().length;
             }
         }
-        return List.copyOf(downwards);
+        ofAllAtOnce = bytes > READ_BYTES_MAX / 4 ? downwards.size() : Math.min(4 * ofAllAtOnce, READ_AT_ONCE);
+ return List.copyOf(downwards);
     }
 }

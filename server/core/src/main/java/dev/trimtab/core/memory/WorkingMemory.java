@@ -15,7 +15,7 @@ public interface WorkingMemory {
     /** The edges bind it while a request is handled. */
     ScopedValue<WorkingMemory> OF_REQUEST = ScopedValue.newInstance();
 
-    /** For workflows, Git and other work of the server's own. */
+    /** For the changes of workflows and Git, which belong to no request. */
     WorkingMemory OF_SERVER = bytes -> {
         if (bytes > Runtime.getRuntime().maxMemory() / 4) {
             throw new Failure.Throttled(
@@ -25,9 +25,9 @@ public interface WorkingMemory {
         }
     };
 
-    /** That of the request that this thread handles. */
+    /** That of the request that this thread handles. What the server reads for itself is not bounded. */
     static WorkingMemory current() {
-        return OF_REQUEST.orElse(OF_SERVER);
+        return OF_REQUEST.orElse(_ -> {});
     }
 
     /**

@@ -29,10 +29,16 @@ public final class RecentSnapshots {
     /** For each target, beyond those that are held. */
     private static final int RECENT_MAX = 128;
 
+    /** The same when changes are so large that they would fill the heap. */
+    private static final int LARGE_RECENT_MAX = 4;
+
+    private static final long BYTES_BETWEEN_PRUNES = Runtime.getRuntime().maxMemory() / 16;
+
     private final ResultStore store;
     private final Targets targets;
     private final Map<TargetId, NavigableMap<Revision, TargetSnapshot>> kept = new HashMap<>();
     private volatile boolean isHandedOver;
+ private long prunedAt;
 
     /** Must exist before the log is replayed. */
     public RecentSnapshots(ResultStore store, Targets targets) {
@@ -53,7 +59,10 @@ public final class RecentSnapshots {
     private synchronized void add(TargetSnapshot snapshot) {
         var ofTarget = kept.computeIfAbsent(snapshot.target(), _ -> new TreeMap<>());
         ofTarget.putIfAbsent(snapshot.revision(), snapshot);
-        if (ofTarget.size() % (4 * RECENT_MAX) == 0) {
+        if (targets.publishedBytes() - prunedAt > BYTES_BETWEEN_PRUNES) {
+            prunedAt = targets.publishedBytes();
+            prune(LARGE_RECENT_MAX);
+        } else if (ofTarget.size() % (4 * RECENT_MAX) == 0) {
             prune();
         }
     }
@@ -64,6 +73,10 @@ public final class RecentSnapshots {
 
     /** Drops the configurations that no backend holds, or will be sent. */
     public synchronized void prune() {
+ prune(RECENT_MAX);
+ }
+
+ private void prune(int recentMax) {
         Map<BackendId, Set<Revision>> held = store.held();
         Map<TargetId, Set<Revision>> heldOfTargets = store.heldOfTargets();
         kept.forEach((target, snapshots) -> {
@@ -77,7 +90,7 @@ public final class RecentSnapshots {
                         .orElse(snapshots.lastKey());
                 Set<Revision> wanted = new HashSet<>(heldOfTargets.getOrDefault(target, Set.of()));
                 snapshots.tailMap(sentToAll, true).descendingKeySet().stream()
-                        .limit(RECENT_MAX)
+                        .limit(recentMax)
                         .forEach(wanted::add);
                 snapshots.keySet().retainAll(wanted);
             }

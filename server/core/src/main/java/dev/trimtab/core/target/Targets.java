@@ -48,6 +48,7 @@ public final class Targets {
     private final List<Consumer<TargetSnapshot>> followers = new CopyOnWriteArrayList<>();
     private final Set<TargetId> loading = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong();
+ private final AtomicLong published = new AtomicLong();
     private final ChangeFeed feed;
     private final Object writers = new Object();
 
@@ -59,6 +60,11 @@ public final class Targets {
     /** The size of all configurations, as {@link dev.trimtab.engine.tree.TreeSize} has it. */
     public long bytes() {
         return bytes.get();
+    }
+
+    /** What all configurations that were ever published would take of the heap, if they were all kept. */
+    public long publishedBytes() {
+        return published.get();
     }
 
     /** The size of one configuration; 0 for a target that does not exist. */
@@ -177,8 +183,9 @@ public final class Targets {
      * @param octets what the tree does not share with the one before it, as {@link TreeFootprint} has it
      */
     public void publish(TargetSnapshot snapshot, List<Edit> edits, long octets) {
-        followers.forEach(follower -> follower.accept(snapshot));
-        synchronized (writers) {
+        published.addAndGet(octets);
+ followers.forEach(follower -> follower.accept(snapshot));
+ synchronized (writers) {
             TargetView before = views.get(snapshot.target());
             if (before == null || !before.model().equals(snapshot.model())) {
                 operational.remove(snapshot.target());

@@ -14,10 +14,12 @@ public final class TreeSize {
     private static final long CONTAINER_BYTES = 160;
     private static final long LEAF_BYTES = 32;
     private static final long TEXT_BYTES = 40;
-    /** The garbage collector gives a large array whole regions, and may leave half of them empty. */
+    /** The garbage collector gives a large array whole regions, and may leave most of the last one empty. */
     private static final long LARGE_TEXT_BYTES = 128 << 10;
 
-    private TreeSize() {}
+    private static final long REGION_BYTES = 1 << 20;
+
+ private TreeSize() {}
 
     /** The size of a node with all that is below it; 0 for null. */
     public static long of(@Nullable NormalizedNode node) {
@@ -49,7 +51,7 @@ public final class TreeSize {
     }
 
     private static long ofText(long bytes) {
-        return TEXT_BYTES + (bytes > LARGE_TEXT_BYTES ? 2 * bytes : bytes);
+        return TEXT_BYTES + bytes + (bytes > LARGE_TEXT_BYTES ? Math.min(bytes, REGION_BYTES) : 0);
     }
 
     /** The size of what differs between two trees, counted in both. */

@@ -71,6 +71,23 @@ public class RandomEditsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void growthsAddUpToTheSizeOfTheTree(long seed) {
+        var random = new Random(seed);
+        DataTree tree = Zoo.MODEL.newTree();
+        long size = TreeSize.of(Zoo.root(tree));
+        for (int round = 0; round < ROUNDS; round++) {
+            NormalizedNode before = Zoo.root(tree);
+
+            long growth = TreeSize.growth(Zoo.change(tree, m -> changes(m, random)));
+
+            size += growth;
+            assertThat(size).as("seed %d, round %d", seed, round).isEqualTo(TreeSize.of(Zoo.root(tree)));
+            assertThat(TreeSize.ofDifference(before, Zoo.root(tree))).isGreaterThanOrEqualTo(Math.abs(growth));
+        }
+    }
+
     private static NormalizedNode root(DataTreeSnapshot tree) {
         return tree.readNode(YangInstanceIdentifier.of()).orElseThrow();
     }

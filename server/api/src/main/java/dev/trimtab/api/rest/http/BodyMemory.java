@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.http;
 
+import java.io.EOFException;
 import io.javalin.http.Context;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.engine.failure.Failure;
@@ -83,6 +84,8 @@ public record BodyMemory(RequestMemory memory) implements Filter {
                 return count;
             } catch (RequestMemory.ExhaustedException e) {
                 throw refusal(e);
+            } catch (EOFException _) {
+                throw Json.malformed("the body ends before its announced length");
             }
         }
 

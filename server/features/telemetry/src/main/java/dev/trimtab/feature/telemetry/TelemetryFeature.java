@@ -13,16 +13,16 @@ import dev.trimtab.core.controller.Controller;
 import dev.trimtab.feature.telemetry.dial.Dials;
 import java.util.List;
 
-/** Dials, log levels, timelines, and the metrics of one set of services. */
+/** Dials, timelines, and the metrics of one set of services. */
 public final class TelemetryFeature implements Feature {
     private final Platform platform;
     private final Dials dials;
-    private final LogLevels levels;
+    
 
     public TelemetryFeature(Platform platform) {
         this.platform = platform;
         dials = new Dials(platform.targets(), platform.logins(), platform.clock());
-        levels = new LogLevels(platform.targets());
+        
         Instruments instruments = platform.instruments();
         platform.transactions().observe((stages, transaction, failure) -> {
             instruments.tracing().answered(stages, transaction, failure != null);
@@ -58,6 +58,7 @@ public final class TelemetryFeature implements Feature {
     @Override
     public void metrics(Samples samples) {
         new BackendMetrics(platform.targets()).accept(samples);
+ new MemoryMetrics(platform).accept(samples);
         new ServiceMetrics(platform.transactions(), platform.supervisor(), platform.workflows()).accept(samples);
         Samples.Family up = samples.gauge("dial_up", "1 if Prometheus has answered the dial's last query", "dial");
         dials.statuses().forEach((dial, status) -> up.add(status == Dials.Status.OK ? 1 : 0, dial));
@@ -66,7 +67,7 @@ public final class TelemetryFeature implements Feature {
     @Override
     public void close() {
         platform.instruments().metrics().leads(false);
-        levels.close();
+        
         dials.close();
     }
 }

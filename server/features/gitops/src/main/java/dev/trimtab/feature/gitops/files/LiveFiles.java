@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops.files;
 
+import java.util.List;
+import dev.trimtab.core.memory.WorkingMemory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -32,6 +34,15 @@ public record LiveFiles(VisibleTarget visible) {
     /** All of a configuration, for the server itself. */
     public static LiveFiles of(TargetSnapshot snapshot) {
         return new LiveFiles(new VisibleTarget(TargetView.of(snapshot), Visibility.ALL));
+    }
+
+    /** Charges the request for the files of these targets, which it is about to make. */
+    public static void reserveMemory(List<VisibleTarget> targets) {
+        WorkingMemory.current()
+                .need(WorkingMemory.COPIES
+                        * targets.stream()
+                                .mapToLong(one -> one.view().snapshot().bytes())
+                                .sum());
     }
 
     public TargetId target() {

@@ -62,7 +62,8 @@ public record Exporter(ReadService reads, SealingKeys keys) {
                         .distinct()
                         .map(target -> reads.read(principal, Action.READ, target))
                         .toList();
-        Map<TargetId, TargetFolder> before = TargetFolder.byTarget(earlier);
+        LiveFiles.reserveMemory(targets);
+ Map<TargetId, TargetFolder> before = TargetFolder.byTarget(earlier);
         var export = new Export(
                 new ArrayList<>(),
                 new TreeMap<>(),

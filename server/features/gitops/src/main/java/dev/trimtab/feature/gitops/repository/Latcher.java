@@ -242,7 +242,7 @@ final class Latcher {
                     .addKeyValue("target", leaf.target)
                     .addKeyValue("path", leaf.at.path())
                     .addKeyValue("observed", leaf.observed)
-                    .log("not latched: {}", reason);
+                    .addKeyValue("reason", reason).log("not latched");
         }
         leaf.alert = reason;
     }

@@ -220,7 +220,7 @@ public final class RepositoryController implements Controller {
 
     private void failed(String reason) {
         if (!reason.equals(error)) {
-            log.atWarn().addKeyValue("repository", repository.name()).log(reason);
+            log.atWarn().addKeyValue("repository", repository.name()).addKeyValue("reason", reason).log("the repository cannot be synchronized");
         }
         error = reason;
         Duration pause = RETRIES.after(++failures);

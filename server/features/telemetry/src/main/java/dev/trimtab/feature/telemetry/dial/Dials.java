@@ -50,6 +50,7 @@ public final class Dials implements AutoCloseable {
     /**
      * One instance of a dial.
      *
+     * @param error why this instance has no value although others may have one; empty for none
      * @param value the last that is known, as the leaf's type has it; null if Prometheus has had none
      * @param time when that was read
      * @param setting that it is drawn against; null if there is none, or the reader may not see it
@@ -59,7 +60,8 @@ public final class Dials implements AutoCloseable {
             Path path,
             SchemaNode leaf,
             Status status,
-            @Nullable String value,
+ String error,
+ @Nullable String value,
             Instant time,
             LeafPattern.@Nullable Found setting) {}
 
@@ -129,8 +131,9 @@ public final class Dials implements AutoCloseable {
                 dial.name(),
                 instance.path(),
                 leaf,
-                reading.status(),
-                Optional.ofNullable(reading.samples().get(instance.labels()))
+                reading.status(instance.labels()),
+ reading.ambiguous().contains(instance.labels()) ? "Prometheus has several series for this instance" : "",
+ Optional.ofNullable(reading.samples().get(instance.labels()))
                         .flatMap(sample -> Dial.value(leaf, sample))
                         .map(leaf.type()::canonical)
                         .orElse(null),

@@ -1,5 +1,9 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,47 +17,59 @@ import org.jspecify.annotations.Nullable;
  * @param since when it got this status
  * @param problem empty if there is none
  * @param samples by the labels of their instances; unless the status is OK, those of the last reading that was
+ * @param ambiguous the instances for which the query gave several series; they have no sample
  * @param time when the samples were asked for
  */
 record Reading(
-        Dials.Status status, Instant since, String problem, Map<Map<String, String>, Double> samples, Instant time) {
+        Dials.Status status, Instant since, String problem, Map<Map<String, String>, Double> samples, Set<Map<String, String>> ambiguous, Instant time) {
     private static final int SERIES_MAX = 100_000;
 
     static Reading none(Instant now) {
-        return new Reading(Dials.Status.UNAVAILABLE, now, "it has not been read yet", Map.of(), now);
+        return new Reading(Dials.Status.UNAVAILABLE, now, "it has not been read yet", Map.of(), Set.of(), now);
     }
 
     /** The one that follows this. */
     Reading next(Dial dial, Bindings.@Nullable Source source, Prometheus prometheus, Instant now) {
         try {
-            Map<Map<String, String>, Double> read = samples(dial, prometheus.query(source, dial.queryForAll()));
-            return new Reading(Dials.Status.OK, status == Dials.Status.OK ? since : now, "", read, now);
+            return read(dial, prometheus.query(source, dial.queryForAll()), now);
         } catch (Prometheus.QueryException e) {
             Dials.Status next = e.isOfQuery() ? Dials.Status.FAILED : Dials.Status.UNAVAILABLE;
-            return new Reading(next, next == status ? since : now, String.valueOf(e.getMessage()), samples, time);
+            return new Reading(next, next == status ? since : now, String.valueOf(e.getMessage()), samples, ambiguous, time);
         }
     }
 
-    private static Map<Map<String, String>, Double> samples(Dial dial, JsonNode result)
-            throws Prometheus.QueryException {
-        if (result.size() > SERIES_MAX) {
-            throw unfit("the query gives more than " + SERIES_MAX + " series");
-        }
+    /** The status of one instance: what one enterprise's series get wrong is no failure of the others. */
+    Dials.Status status(Map<String, String> labels) {
+        return status == Dials.Status.OK && ambiguous.contains(labels) ? Dials.Status.FAILED : status;
+    }
+
+    /** The one that follows this, if the query has this result. */
+ Reading read(Dial dial, JsonNode result, Instant now) throws Prometheus.QueryException {
         if (!result.isEmpty()
                 && result.valueStream().allMatch(series -> dial.identify(series).containsValue(""))) {
             throw unfit("no series of the query has all of the labels "
                     + dial.leaf().labelNames());
         }
-        Map<Map<String, String>, Double> samples = new HashMap<>();
+        Map<Map<String, String>, Double> read = new HashMap<>();
+        Set<Map<String, String>> twice = new HashSet<>();
         for (JsonNode series : result) {
             Map<String, String> labels = dial.identify(series);
             OptionalDouble sample = number(series.path("value"));
-            if (sample.isPresent() && !labels.containsValue("") && samples.put(labels, sample.getAsDouble()) != null) {
-                throw unfit("the query gives several series for one instance; aggregate by "
-                        + dial.leaf().labelNames());
+            if (sample.isPresent() && !labels.containsValue("") && read.put(labels, sample.getAsDouble()) != null) {
+                twice.add(labels);
             }
         }
-        return samples;
+        if (read.size() > SERIES_MAX) {
+            throw unfit("the query gives more than " + SERIES_MAX + " series");
+        }
+        read.keySet().removeAll(twice);
+        String example = twice.stream()
+                .map(labels -> new TreeMap<>(labels).toString())
+                .min(Comparator.naturalOrder())
+                .map(labels -> "the query gives several series for " + twice.size() + " of the instances, such as "
+                        + labels + "; aggregate by " + dial.leaf().labelNames())
+                .orElse("");
+        return new Reading(Dials.Status.OK, status == Dials.Status.OK ? since : now, example, read, twice, now);
     }
 
     private static Prometheus.QueryException unfit(String message) {

@@ -1,4 +1,4 @@
-package dev.trimtab.feature.telemetry;
+package dev.trimtab.api.instruments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.trimtab.feature.telemetry;
+package dev.trimtab.api.instruments;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;

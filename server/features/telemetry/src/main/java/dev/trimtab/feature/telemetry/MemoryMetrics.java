@@ -1,0 +1,29 @@
+package dev.trimtab.feature.telemetry;
+
+import java.util.Comparator;
+import java.util.function.Consumer;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
+/** What the configurations take of the heap, and their limit. */
+record MemoryMetrics(Platform platform) implements Consumer<Samples> {
+    private static final int TARGETS_MAX = 100;
+
+    @Override
+    public void accept(Samples samples) {
+        samples.gauge("configuration_bytes", "Estimated memory of all configurations")
+                .add(platform.targets().bytes());
+        samples.gauge("configuration_limit_bytes", "Memory of all configurations at which large ones cannot grow")
+                .add(platform.transactions().admission().memory().limit());
+        Samples.Family largest = samples.gauge(
+                "target_configuration_bytes", "Estimated memory of the 100 largest configurations", "target");
+        platform.targets().all().stream()
+                .map(TargetView::snapshot)
+                .sorted(Comparator.comparingLong(TargetSnapshot::bytes).reversed())
+                .limit(TARGETS_MAX)
+                .forEach(one -> largest.add(one.bytes(), one.target().value()));
+        samples.gauge("open_request_bytes", "Estimated memory of open requests and subscriptions")
+                .add(platform.memory().open().used());
+    }
+}

@@ -1,0 +1,34 @@
+package dev.trimtab.feature.telemetry.dial;
+
+import java.io.IOException;
+import java.time.Instant;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ReadingTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static JsonNode json(String text) throws IOException {
+        return JSON.readTree(text.replace('\'', '"'));
+    }
+
+    @Test
+    void duplicateSeriesFailOnlyTheirInstance() throws Exception {
+        Dial dial = Dial.parse(json(
+                "{'name': 'load', 'model': 'm', 'path': '/load', 'query': 'load', 'target-label': 'enterprise'}"));
+        JsonNode series = json("""
+                [{'metric': {'enterprise': 'north'}, 'value': [1, '5']},
+                 {'metric': {'enterprise': 'south'}, 'value': [1, '5']},
+                 {'metric': {'enterprise': 'south', 'pod': 'new'}, 'value': [1, '6']}]""");
+
+        Reading reading = Reading.none(Instant.EPOCH).read(dial, series, Instant.EPOCH);
+
+        assertThat(reading.samples()).isEqualTo(Map.of(Map.of("enterprise", "north"), 5.0));
+        assertThat(reading.status(Map.of("enterprise", "north"))).isEqualTo(Dials.Status.OK);
+        assertThat(reading.status(Map.of("enterprise", "south"))).isEqualTo(Dials.Status.FAILED);
+        assertThat(reading.problem()).contains("several series", "south");
+    }
+}
