@@ -110,7 +110,7 @@ class GreedyUsersTest {
     }
 
     @AfterEach
-    void leave(org.junit.jupiter.api.TestInfo i) { System.err.println("HEAP "+i.getDisplayName()+" "+(server.heapBytes()>>20)+" "+java.time.Instant.now());
+    void leave() {
         channels.forEach(ManagedChannel::shutdownNow);
         channels.clear();
         await().atMost(PATIENCE).until(() -> openBytes() < 100_000); // the request for the metrics itself
@@ -223,6 +223,12 @@ class GreedyUsersTest {
         return send(writer, "PUT", ACME + "/" + key, "{'v': '" + "x".repeat(length) + "'}");
     }
 
+    private HttpResponse<String> patch(String prefix, int entries) {
+        return send(writer, "PATCH", "/kv/v1.0.x/acme", IntStream.range(0, entries)
+                .mapToObj(i -> "{'k': '" + prefix + "-" + i + "', 'v': 'v" + i + "'}")
+                .collect(Collectors.joining(",", "{'e': [", "]}")));
+    }
+
     private void fillWithText() {
         for (int length : List.of(120_000, 4000)) {
             HttpResponse<String> refusal = fill(i -> put("k" + length + "-" + i, length));
@@ -267,7 +273,7 @@ class GreedyUsersTest {
         start();
 
         assertThat(put("more", 40_000).statusCode()).isEqualTo(429);
-        assertThat(send(writer, "DELETE", ACME + "/one", "").statusCode()).isBetween(200, 204);
+        assertThat(send(writer, "DELETE", ACME + "/k120000-0", "").statusCode()).isBetween(200, 204);
         assertThat(put("more", 40_000).statusCode()).isEqualTo(201);
         assertOthersAreServed();
     }
@@ -363,20 +369,16 @@ class GreedyUsersTest {
             assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 299);
         }
 
-        HttpResponse<String> refusal = fill(batch -> send(
-                writer,
-                "PATCH",
-                "/kv/v1.0.x/acme",
-                IntStream.range(0, 5000)
-                        .mapToObj(i -> "{'k': '" + batch + "-" + i + "', 'v': 'v" + i + "'}")
-                        .collect(Collectors.joining(",", "{'e': [", "]}"))));
+        fill(batch -> patch("large" + batch, 5000));
+        HttpResponse<String> refusal = fill(batch -> patch("small" + batch, 150));
 
         assertThat(refusal.body()).contains("filled the server's memory");
         assertThat(subscribe(channel(reader), List.of(subscription("acme", Stream.of("/e[k=*]/v")))).join().getCode())
                 .isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertOthersAreServed();
-        server.kill();
-        start();
-        assertOthersAreServed();
-    }
+ 
+server.kill();
+start();
+assertOthersAreServed();
+}
 }

@@ -1,7 +1,7 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.proto.gnmi.Update;
-import dev.trimtab.core.memory.WorkingMemory;
 import java.io.ByteArrayOutputStream;
 
 /** Reserves memory for the answer to one Get while it grows. Not thread-safe. */

@@ -1,17 +1,17 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.engine.failure.FailureException;
-import io.grpc.Metadata;
-import java.util.Objects;
 import dev.trimtab.api.memory.OpenRequest;
 import dev.trimtab.api.memory.RequestMemory;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
-import dev.trimtab.core.memory.WorkingMemory;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.memory.WorkingMemory;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.util.Objects;
 
 /** Charges a call to its user for as long as it is open. As an interceptor it belongs inside the authentication. */
 record CallMemory(RequestMemory memory) implements ServerInterceptor {

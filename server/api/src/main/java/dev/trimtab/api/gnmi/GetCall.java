@@ -1,6 +1,5 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
@@ -8,6 +7,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetResponse;

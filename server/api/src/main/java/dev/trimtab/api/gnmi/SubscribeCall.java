@@ -2,11 +2,11 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.api.memory.OpenRequest;
 import dev.trimtab.api.memory.RequestMemory;
-import dev.trimtab.core.memory.Shares;
-import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.SubscriptionList;

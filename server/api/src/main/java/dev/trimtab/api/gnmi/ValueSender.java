@@ -1,7 +1,5 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.memory.WorkingMemory;
-import java.util.concurrent.CancellationException;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Change;
@@ -21,12 +19,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends what a stream's plan asks for: present values, changes, samples; one update a leaf, whatever the encoding. */
 final class ValueSender {
-    /** A match with its path and its identifier. */
- private static final long MATCH_BYTES = 400;
+    
 
  private final SubscriptionPlan plan;
     private final Outbox outbox;
@@ -111,9 +109,7 @@ final class ValueSender {
 
     private static List<Match> find(VisibleTarget target, Path path, Content content, boolean lenient) {
         try {
-            List<Match> matches = target.find(path, content, true);
- WorkingMemory.current().need(MATCH_BYTES * matches.size());
- return matches;
+            return target.find(path, content, true);
         } catch (FailureException e) {
             if (lenient && e.failure() instanceof Failure.UnknownNode) {
                 return List.of();

@@ -1,8 +1,8 @@
 package dev.trimtab.api.memory;
 
 import dev.trimtab.core.memory.Shares;
-import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.memory.WorkingMemory;
 
 /** What one request of a user holds beside its body, until it is closed. Thread-safe. */
 public final class OpenRequest implements WorkingMemory, AutoCloseable {

@@ -1,7 +1,5 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.engine.tree.TreeSize;
-import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -18,12 +16,14 @@ import dev.trimtab.core.store.Base;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.KeptSecrets;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.tree.TreeFootprint;
+import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.Link;
 import dev.trimtab.model.Path;
@@ -67,7 +67,8 @@ public final class CandidateBuilder {
     private final Map<TargetId, Candidate.Part> parts = new LinkedHashMap<>();
     private final Map<TargetId, List<Link>> written = new HashMap<>();
     private final LinkCheck links;
-    private long removedBytes;
+    private final WorkingMemory memory;
+ private long removedBytes;
 
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
         this(catalogs, trees, pending, new Mistakes(pending.command()));
@@ -80,6 +81,7 @@ public final class CandidateBuilder {
         this.authorizer = catalogs.authorizer();
         this.pending = pending;
         this.mistakes = mistakes;
+ this.memory = Check.MEMORY.appliesTo(pending.command().source()) ? pending.memory() : WorkingMemory.UNBOUNDED;
         this.systemBase = trees.require(TargetId.SYSTEM).ground().base();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
@@ -193,7 +195,7 @@ public final class CandidateBuilder {
         List<Step> own = steps(tree, operations);
         mistakes.failIfAny(target);
         steps.put(target, own);
-        Candidate.Part part = finish(tree, own);
+        Candidate.Part part = memory.charging(() -> finish(tree, own));
         plugin.ifPresent(one -> ask(one, part));
         parts.put(target, part);
     }
@@ -309,9 +311,9 @@ public final class CandidateBuilder {
     /** A short request can delete much, and the transaction holds all of that as text. */
     private void reserveForRemoved(long bytes) {
         removedBytes += bytes;
-        if (bytes > 0 && Check.MEMORY.appliesTo(pending.command().source())) {
-            pending.memory().need(WorkingMemory.COPIES * removedBytes);
-        }
+        if (bytes > 0) {
+ memory.need(WorkingMemory.COPIES * removedBytes);
+ }
     }
 
     /** Whoever reviews a migration must see what else the command changes. What it leaves as it is must not confirm a guess. */

@@ -1,10 +1,10 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;

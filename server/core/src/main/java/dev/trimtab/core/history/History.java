@@ -1,9 +1,5 @@
 package dev.trimtab.core.history;
 
-import dev.trimtab.engine.tree.Edit;
-import java.util.stream.Stream;
-import dev.trimtab.engine.tree.TreeSize;
-import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -16,6 +12,9 @@ import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.memory.WorkingMemory;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What was changed, by whom, and what became of it. Thread-safe. */
 public final class History {

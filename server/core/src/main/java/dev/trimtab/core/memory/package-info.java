@@ -1,4 +1,4 @@
-/** Bounds the heap that configurations and requests take, with a share for each user. Source: ADR 89. */
+/** Shares a bounded resource among users. Source: ADR 89. */
 @NullMarked
 package dev.trimtab.core.memory;
 

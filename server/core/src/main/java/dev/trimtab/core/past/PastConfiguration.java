@@ -1,20 +1,20 @@
 package dev.trimtab.core.past;
 
-import dev.trimtab.engine.tree.Edit;
-import java.util.List;
-import dev.trimtab.engine.tree.TreeSize;
-import dev.trimtab.core.memory.WorkingMemory;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.engine.validation.ServedModel;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 

@@ -1,8 +1,5 @@
 package dev.trimtab.core.past;
 
-import dev.trimtab.engine.tree.TreeSize;
-import dev.trimtab.core.memory.WorkingMemory;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
@@ -18,11 +15,13 @@ import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -37,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 
 /**
  * What targets were like, for those who may read them now: what is hidden from somebody now was never there. Thread-safe.

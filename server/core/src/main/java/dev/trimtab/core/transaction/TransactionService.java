@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.engine.memory.WorkingMemory;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.admission.AdmissionChain;
@@ -308,11 +309,11 @@ public final class TransactionService implements AutoCloseable {
                     new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>(), stopwatch);
             try {
                 CommitResult committed = queue.commit(pending);
-                CommitResult result = committed
+                // It is committed, so nothing may refuse it any more.
+                CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> committed
                         .withAllocated(allocated.of(command, committed.targets()))
                         .asUndo(command.isUndoForAdapters())
-                        .withEffects(effects.of(
-                                command, requireNonNull(pending.parts().get()), removals));
+                        .withEffects(effects.of(command, requireNonNull(pending.parts().get()), removals)));
                 return command.dryRun()
                         ? result.withTargets(dryRuns.of(command, result.targets()))
                                 .withObjections(failures.ofObjections(command.principal(), result.objections()))

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.schema;
 
+import dev.trimtab.engine.memory.WorkingMemory;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -22,12 +23,18 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /** Walks a tree along a pattern and gathers what matches. */
 public final class PathExpansion {
+    /** A match with its path and its identifier, of a few elements. */
+    private static final long MATCH_BYTES = 500;
+
+    private static final int MATCHES_AT_ONCE = 4096;
+
     private final PathPattern pattern;
     private final Existence existence;
     private final boolean wholeLists;
     private final Map<YangInstanceIdentifier, Match> found = new LinkedHashMap<>();
     private final boolean leadsManyWays;
     private final Set<PathPattern.Visit> visited = new HashSet<>();
+ private int reserved;
 
     PathExpansion(PathPattern pattern, Existence existence, boolean wholeLists) {
         this.pattern = pattern;
@@ -52,6 +59,7 @@ public final class PathExpansion {
             NormalizedNode match = node == null ? implied(at.schema()) : node;
             if (match != null) {
                 found.putIfAbsent(at.id(), new Match(at, match));
+ reserveMemory();
             }
             return;
         }
@@ -65,9 +73,19 @@ public final class PathExpansion {
         if (leadsManyWays && !visited.add(new PathPattern.Visit(at.id(), index))) {
             return;
         }
-        visit(at, node, index + 1);
+        reserveMemory();
+ visit(at, node, index + 1);
         for (SchemaNode child : at.schema().children()) {
             child(at, container, child, index, index);
+        }
+    }
+
+    /** A short pattern can match more than the heap holds. */
+    private void reserveMemory() {
+        int kept = found.size() + visited.size();
+        if (kept >= reserved + MATCHES_AT_ONCE) {
+            reserved = kept;
+            WorkingMemory.current().need(MATCH_BYTES * kept);
         }
     }
 

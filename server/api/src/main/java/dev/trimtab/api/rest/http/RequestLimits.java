@@ -1,10 +1,11 @@
 package dev.trimtab.api.rest.http;
 
-import io.javalin.http.Context;
 import dev.trimtab.api.memory.OpenRequest;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.api.memory.RequestMemory;
-import dev.trimtab.core.memory.WorkingMemory;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.memory.WorkingMemory;
+import io.javalin.http.Context;
+
 /** What bounds the requests of one user: their rate, and the memory that they hold. */
 public record RequestLimits(RequestRate rate, RequestMemory memory) {
     /** Jetty's buffers, the headers and a thread. */

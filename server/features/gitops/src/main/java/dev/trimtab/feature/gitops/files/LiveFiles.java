@@ -1,7 +1,5 @@
 package dev.trimtab.feature.gitops.files;
 
-import java.util.List;
-import dev.trimtab.core.memory.WorkingMemory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -9,6 +7,7 @@ import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
@@ -17,6 +16,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;

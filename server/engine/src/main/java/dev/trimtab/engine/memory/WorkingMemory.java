@@ -1,5 +1,6 @@
-package dev.trimtab.core.memory;
+package dev.trimtab.engine.memory;
 
+import java.util.function.Supplier;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
 
@@ -15,7 +16,9 @@ public interface WorkingMemory {
     /** The edges bind it while a request is handled. */
     ScopedValue<WorkingMemory> OF_REQUEST = ScopedValue.newInstance();
 
-    /** For the changes of workflows and Git, which belong to no request. */
+    WorkingMemory UNBOUNDED = _ -> {};
+
+ /** For the changes of workflows and Git, which belong to no request. */
     WorkingMemory OF_SERVER = bytes -> {
         if (bytes > Runtime.getRuntime().maxMemory() / 4) {
             throw new Failure.Throttled(
@@ -27,7 +30,12 @@ public interface WorkingMemory {
 
     /** That of the request that this thread handles. What the server reads for itself is not bounded. */
     static WorkingMemory current() {
-        return OF_REQUEST.orElse(_ -> {});
+        return OF_REQUEST.orElse(UNBOUNDED);
+    }
+
+    /** Does work that reserves its memory here. */
+    default <T> T charging(Supplier<T> work) {
+        return ScopedValue.where(OF_REQUEST, this).call(work::get);
     }
 
     /**
