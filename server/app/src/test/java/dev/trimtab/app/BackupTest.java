@@ -88,10 +88,10 @@ class BackupTest {
             server.restart(() -> {});
 
             assertThat(server.get(PRICE).asLong()).isEqualTo(7);
-            assertThat(server.get("/api/v1/transactions/" + (price + 2))
-                            .at("/targets/0/revision")
-                            .asLong())
-                    .isEqualTo(price + 1);
+            JsonNode next = server.get("/api/v1/transactions?limit=1").at("/transactions/0");
+            assertThat(next.at("/targets/0/revision").asLong())
+                    .isEqualTo(next.get("transaction").asLong())
+                    .isGreaterThan(1_000_000_000);
         }
     }
 

@@ -128,7 +128,13 @@ final class RunningServer implements AutoCloseable {
 
     /** The lines of a user's stream of events; to be closed. */
     Stream<String> events(String user) throws IOException, InterruptedException {
+        return events(user, "");
+    }
+
+    /** The same after a position. */
+    Stream<String> events(String user, String lastEventId) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.restPort() + "/api/v1/events"))
+                .header("Last-Event-ID", lastEventId)
                 .header("Authorization", basic(user, PASSWORD));
         return client.send(request.build(), BodyHandlers.ofLines()).body();
     }

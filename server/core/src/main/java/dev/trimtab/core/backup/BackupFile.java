@@ -38,7 +38,9 @@ public final class BackupFile {
      */
     public static final String UNFINISHED = "restoring";
 
-    static final String MARK = "BACKUP";
+    /** The file that marks a backup. It stays in a restored folder until a server opens that. */
+    public static final String MARK = "BACKUP";
+
     private static final String FORMAT = "trimtab-backup 2";
     /** Files of the data folder, and of folders in it; nothing else is unpacked. */
     private static final Pattern NAME = Pattern.compile("([a-z]+/)?[A-Za-z0-9][A-Za-z0-9.-]*");
@@ -177,7 +179,7 @@ public final class BackupFile {
     }
 
     private static void finish(Path unfinished, Path folder) throws IOException {
-        Files.delete(unfinished.resolve(MARK));
+
         List<Path> unpacked;
         try (var files = Files.list(unfinished)) {
             unpacked = files.toList();

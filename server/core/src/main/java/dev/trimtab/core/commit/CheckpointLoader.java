@@ -9,6 +9,7 @@ import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.schema.Instance;
@@ -36,6 +37,7 @@ final class CheckpointLoader {
     private static final List<Edit> EVERYTHING = List.of(new Edit.Put(Path.ROOT, "{}", null));
 
     private final CheckpointFolder folder;
+    private final Jumps jumps;
     private final Catalogs catalogs;
     private final ModelReplay models;
     private final LateTargets late;
@@ -44,6 +46,7 @@ final class CheckpointLoader {
 
     CheckpointLoader(
             CheckpointFolder folder,
+            Jumps jumps,
             Catalogs catalogs,
             ModelReplay models,
             LateTargets late,
@@ -51,6 +54,7 @@ final class CheckpointLoader {
             Targets present) {
         this.late = late;
         this.folder = folder;
+        this.jumps = jumps;
         this.catalogs = catalogs;
         this.models = models;
         this.publisher = publisher;
@@ -83,10 +87,10 @@ final class CheckpointLoader {
     private WorkingTree read(SavedTarget saved, ServedModel served) {
         Revision revision = saved.base().revision();
         if (revision.equals(Revision.NONE)) {
-            return new WorkingTree(saved.target(), served, saved.base());
+            return new WorkingTree(saved.target(), served, saved.base(), jumps);
         }
-        var before = new Base(new Revision(revision.value() - 1), Base.UNKNOWN);
-        var tree = new WorkingTree(saved.target(), served, before);
+        var before = new Base(jumps.revisions(saved.target()).previous(revision), Base.UNKNOWN);
+        var tree = new WorkingTree(saved.target(), served, before, jumps);
         try {
             DataTreeCandidateTip tip = tree.ground().prepare(modification(saved, tree));
             tree.commit(saved.base().madeBy(), tree.ground(), tip, tree.follow(tip), saved.transaction(), saved.time());

@@ -54,8 +54,8 @@ public final class Committer {
 
     private final ConfigStore store;
     private final TransactionSettings settings;
-    private final WorkingTrees trees = new WorkingTrees();
-    private final TargetLocks locks = new TargetLocks(trees);
+    private final WorkingTrees trees;
+    private final TargetLocks locks;
     private final List<SlowBuild> slow = new ArrayList<>();
     private final CommandQueue queue;
     private final LogFollower log;
@@ -90,6 +90,8 @@ public final class Committer {
             TransactionSettings settings) {
         this.store = store;
         this.settings = settings;
+        this.trees = new WorkingTrees(store.jumps());
+        this.locks = new TargetLocks(trees);
         this.patience = settings.patience();
         this.queue = new CommandQueue(settings.queueMax());
         this.log = new LogFollower(store, catalogs, targets, keys, trees);
@@ -140,7 +142,9 @@ public final class Committer {
         try {
             for (long before = -1; !log.await(last, STALL_MAX); before = log.followed()) {
                 if (log.followed() == before) {
-                    throw new Failure.Unavailable("transaction " + (before + 1), STALL_MAX).asException();
+                    throw new Failure.Unavailable(
+                                    "transaction " + store.indexes().next(before), STALL_MAX)
+                            .asException();
                 }
             }
         } catch (InterruptedException _) {

@@ -87,7 +87,7 @@ final class LateTargets {
         Base base = trees.committed(target);
         return defer(
                 new SavedTarget(target, model, base, transaction.index(), transaction.time()),
-                served -> new WorkingTree(target, served, base));
+                served -> new WorkingTree(target, served, base, store.jumps()));
     }
 
     /** Only then is a configuration in a model that the target no longer has worth waiting for. */

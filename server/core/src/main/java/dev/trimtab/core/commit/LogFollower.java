@@ -12,6 +12,7 @@ import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -54,6 +55,7 @@ final class LogFollower {
     private static final int CHECKPOINTS_REPLAYED_MAX = 10;
 
     private final ConfigStore store;
+    private final Numbering indexes;
     private final Catalogs catalogs;
     private final Targets targets;
     private final Publisher publisher;
@@ -70,6 +72,7 @@ final class LogFollower {
 
     LogFollower(ConfigStore store, Catalogs catalogs, Targets targets, IdempotencyKeys keys, WorkingTrees trees) {
         this.store = store;
+        this.indexes = store.indexes();
         this.catalogs = catalogs;
         this.targets = targets;
         this.models = new ModelReplay(catalogs);
@@ -77,7 +80,7 @@ final class LogFollower {
         this.publisher = new Publisher(catalogs, trees, models, late, targets);
         this.keys = keys;
         this.trees = trees;
-        var system = new WorkingTree(TargetId.SYSTEM, catalogs.models().system(), Base.NONE);
+        var system = new WorkingTree(TargetId.SYSTEM, catalogs.models().system(), Base.NONE, store.jumps());
         publisher.show(system, system.snapshot(0, Instant.EPOCH), List.of(), 0);
     }
 
@@ -90,8 +93,9 @@ final class LogFollower {
     void restore(CheckpointFolder folder, Supplier<Collection<TargetSnapshot>> held) throws IOException {
         Optional<Checkpoint> newest =
                 folder.newest(checkpoint -> isOfThisLog(checkpoint) && checkpoint.has(store.heldOfTargets()));
-        boolean isDeleted = store.firstIndex() > 1;
-        if (newest.isEmpty() && (isDeleted || store.lastIndex() > (long) CHECKPOINTS_REPLAYED_MAX * folder.every())) {
+        boolean isDeleted = store.lastDeleted() > 0;
+        long length = store.indexes().count(0, store.lastIndex());
+        if (newest.isEmpty() && (isDeleted || length > (long) CHECKPOINTS_REPLAYED_MAX * folder.every())) {
             newest = newestOfAll(folder);
         }
         if (newest.isEmpty() && isDeleted) {
@@ -99,7 +103,7 @@ final class LogFollower {
                     + " are deleted, and no saved configuration is whole: restore a backup");
         }
         newest.ifPresent(checkpoint -> {
-            new CheckpointLoader(folder, catalogs, models, late, publisher, targets).show(checkpoint);
+            new CheckpointLoader(folder, store.jumps(), catalogs, models, late, publisher, targets).show(checkpoint);
             trees.restoreRemoved(checkpoint.removed());
             keys.restore(checkpoint.keys());
             followed = checkpoint.transaction();
@@ -183,9 +187,9 @@ final class LogFollower {
         boolean isExpected = true;
         while (followed < store.lastIndex()) {
             for (CommittedTransaction committed : store.read(followed + 1, 1000)) {
-                if (committed.index() != followed + 1) {
-                    throw new IllegalStateException(
-                            "transaction " + (followed + 1) + " is deleted, and not in the trees");
+                long next = indexes.next(followed);
+                if (committed.index() != next) {
+                    throw new IllegalStateException("transaction " + next + " is deleted, and not in the trees");
                 }
                 Built own = proposed.get(committed.id());
                 if (own == null) {

@@ -3,6 +3,7 @@ package dev.trimtab.core.controller;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Numbering;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -136,15 +137,16 @@ public final class LogConsumer implements Controller {
 
     private void handle(CommittedTransaction transaction) {
         handler.handle(transaction);
-        if (transaction.index() > position + 1) {
+        Numbering indexes = store.indexes();
+        if (transaction.index() > indexes.next(position)) {
             log.atWarn()
                     .addKeyValue("controller", name)
-                    .addKeyValue("from", position + 1)
-                    .addKeyValue("to", transaction.index() - 1)
+                    .addKeyValue("from", indexes.next(position))
+                    .addKeyValue("to", indexes.previous(transaction.index()))
                     .log("these transactions were deleted before they were read");
         }
         position = transaction.index();
-        if (position - saved >= SAVE_EVERY || handler.savesAfter(transaction)) {
+        if (indexes.count(saved, position) >= SAVE_EVERY || handler.savesAfter(transaction)) {
             savePosition();
         }
     }

@@ -2,17 +2,20 @@ package dev.trimtab.core.controller;
 
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.store.Table;
 import java.util.Optional;
 
 /** How far a {@link LogConsumer} has come: a record with the index of the last handled transaction, as decimal text. Thread-safe. */
 public final class LogPosition {
     private final Table<Long> position;
+    private final Numbering indexes;
     private final int lookBack;
 
     /** @param lookBack how many transactions up to the position the consumer may read again */
     public LogPosition(ConfigStore store, String key, int lookBack) {
         this.position = new Table<>(store, key, Codec.text(String::valueOf, Long::parseLong));
+        this.indexes = store.indexes();
         this.lookBack = lookBack;
     }
 
@@ -28,6 +31,6 @@ public final class LogPosition {
 
     /** The hold on retention: the oldest transaction that the consumer may read after a restart. Any node can tell it. */
     public long firstNeeded() {
-        return Math.max(1, load().orElse(0L) + 1 - lookBack);
+        return Math.max(1, indexes.plus(load().orElse(0L), 1L - lookBack));
     }
 }

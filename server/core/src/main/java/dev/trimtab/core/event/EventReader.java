@@ -3,6 +3,7 @@ package dev.trimtab.core.event;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.store.TransactionLog;
 import java.time.Duration;
@@ -41,16 +42,19 @@ public final class EventReader implements AutoCloseable {
     /** @param last as {@link Events#open} has it */
     EventReader(EventSources sources, Principal principal, OptionalLong last, Runnable whenClosed) {
         long newest = sources.store().lastIndex();
-        long deleted = sources.store().firstIndex() - 1;
-        this.isLost = last.orElse(newest) > newest || last.orElse(newest) < deleted;
-        this.known = Math.clamp(last.orElse(newest), deleted, newest);
+        long deleted = sources.store().lastDeleted();
+        Numbering indexes = sources.store().indexes();
+        long asked = last.orElse(newest);
+        boolean isOfOtherHistory = asked > newest || indexes.isSkipped(asked);
+        this.isLost = isOfOtherHistory || asked < deleted;
+        this.known = isOfOtherHistory ? newest : Math.max(asked, deleted);
         this.status = new Status(sources, principal);
         this.reports = new Reports(sources.reads(), principal);
         this.drafts = new Drafts(sources.changeSets(), principal);
         this.answers = new Answers(sources.history().outcomes());
         this.history = sources.history();
         this.principal = principal;
-        this.log = new LogReader(sources, principal, Math.max(0, known - Answers.WATCHED_MAX));
+        this.log = new LogReader(sources, principal, indexes.plus(known, -Answers.WATCHED_MAX));
         TransactionLog.Watch watch = sources.store().watch(news::call);
         this.ends = List.of(watch::close, sources.reads().feed().watch(news::call), whenClosed);
     }

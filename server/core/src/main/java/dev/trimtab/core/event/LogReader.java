@@ -3,6 +3,7 @@ package dev.trimtab.core.event;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.Numbering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ final class LogReader {
 
     private final EventSources sources;
     private final Principal principal;
+    private final Numbering indexes;
     private long position;
     private long deleted;
 
@@ -20,6 +22,7 @@ final class LogReader {
     LogReader(EventSources sources, Principal principal, long position) {
         this.sources = sources;
         this.principal = principal;
+        this.indexes = sources.store().indexes();
         this.position = position;
     }
 
@@ -39,7 +42,7 @@ final class LogReader {
 
     /** Whether more has to be read than one call of {@link #next} does. */
     boolean isFarBehind() {
-        return position + READ_MAX < sources.store().lastIndex();
+        return indexes.count(position, sources.store().lastIndex()) > READ_MAX;
     }
 
     /** The next transactions, as far as the principal may see them and without their edits. */
@@ -48,8 +51,8 @@ final class LogReader {
         deleted = 0;
         if (hasMore()) {
             List<CommittedTransaction> read = sources.store().read(position + 1, READ_MAX);
-            if (read.getFirst().index() > position + 1) {
-                position = read.getFirst().index() - 1;
+            if (read.getFirst().index() > indexes.next(position)) {
+                position = indexes.previous(read.getFirst().index());
                 deleted = position;
             }
             for (CommittedTransaction committed : read) {

@@ -64,7 +64,7 @@ public final class EarlierTargets {
 
     private synchronized long addedBy(String name) {
         long last = store.lastIndex();
-        if (last - read > READ_ALL_MAX) {
+        if (store.indexes().count(read, last) > READ_ALL_MAX) {
             for (var log = ReverseHistory.of(store, TargetId.SYSTEM, last + 1);
                     log.hasNext() && log.peek().index() > read; ) {
                 note(log.next());

@@ -124,7 +124,7 @@ public final class History {
 
     /** Empty while nothing is deleted. */
     private Optional<Oldest> oldest() {
-        return store.firstIndex() == 1
+        return store.lastDeleted() == 0
                 ? Optional.empty()
                 : store.read(1, 1).stream().findFirst().map(first -> new Oldest(first.index(), time(first)));
     }
@@ -190,8 +190,7 @@ public final class History {
     public static Transaction find(long index, ConfigStore store) {
         return store.transaction(index)
                 .map(TransactionCodec::decode)
-                .orElseThrow(() -> (index >= 1 && index < store.firstIndex() ? deleted(index, store) : notFound(index))
-                        .asException());
+                .orElseThrow(() -> missing(index, store).asException());
     }
 
     /** What is answered for a hidden transaction too. */
@@ -199,7 +198,14 @@ public final class History {
         return new Failure.NotFound("transaction " + index + " does not exist");
     }
 
-    private static Failure deleted(long index, ConfigStore store) {
+    private static Failure missing(long index, ConfigStore store) {
+        if (store.indexes().isSkipped(index)) {
+            return new Failure.NotFound(
+                    "transaction " + index + " is not in this history: a restore has skipped its number");
+        }
+        if (index < 1 || index >= store.firstIndex()) {
+            return notFound(index);
+        }
         return new Failure.NotFound("transaction " + index + " is no longer kept: the history begins with transaction "
                 + store.firstIndex());
     }

@@ -3,6 +3,7 @@ package dev.trimtab.core.history;
 import com.google.common.collect.AbstractIterator;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,8 +60,10 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
 
     private List<CommittedTransaction> all() {
         List<CommittedTransaction> upwards = new ArrayList<>();
-        for (long next = Math.max(1, below - READ_AT_ONCE); next < below; ) {
-            List<CommittedTransaction> some = store.read(next, Math.toIntExact(below - next));
+        Numbering indexes = store.indexes();
+        long last = indexes.previous(below);
+        for (long next = indexes.plus(last, -READ_AT_ONCE) + 1; next <= last; ) {
+            List<CommittedTransaction> some = store.read(next, Math.toIntExact(indexes.count(next - 1, last)));
             upwards.addAll(some);
             next = some.getLast().index() + 1;
         }

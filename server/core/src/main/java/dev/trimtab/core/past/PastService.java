@@ -9,6 +9,7 @@ import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
@@ -83,6 +84,11 @@ public final class PastService {
         return ownBefore(reads.read(principal, Action.READ, target), revision);
     }
 
+    /** The numbers that a target's revisions have. */
+    public Numbering revisions(TargetId target) {
+        return store.jumps().revisions(target);
+    }
+
     /** The past of a target, for who has this view of its present. */
     public Replay replay(VisibleTarget present) {
         return new Replay(this, store, present);
@@ -137,7 +143,7 @@ public final class PastService {
                 break;
             }
             configuration = configuration.before(change, models);
-            Revision revision = new Revision(change.revision().value() - 1);
+            Revision revision = revisions(now.target()).previous(change.revision());
             var before = new VisibleTarget(
                     TargetView.of(snapshot(now.target(), revision, configuration, 0, Instant.EPOCH)),
                     present.visibility());
@@ -251,10 +257,11 @@ public final class PastService {
 
     private TargetSnapshot at(TargetSnapshot present, Revision revision) {
         TargetId target = present.target();
+        requireOfThisHistory(target, revision);
         if (revision.compareTo(present.revision()) > 0) {
             throw notFound(target, revision, "the newest is " + present.revision());
         }
-        if (present.revision().value() - revision.value() <= farBack) {
+        if (revisions(target).count(revision.value(), present.revision().value()) <= farBack) {
             return undoDownTo(present, revision);
         }
         if (!farReader.tryAcquire()) {
@@ -271,9 +278,17 @@ public final class PastService {
         }
     }
 
+    /** Fails with {@code NotFound} for a revision that only a history which is gone can have had. */
+    void requireOfThisHistory(TargetId target, Revision revision) {
+        if (revisions(target).isSkipped(revision.value())) {
+            throw notFound(target, revision, "a restore has skipped that number");
+        }
+    }
+
     private TargetSnapshot undoDownTo(TargetSnapshot present, Revision revision) {
         TargetId target = present.target();
         var configuration = new PastConfiguration(present.served(), present.intended());
+        Numbering revisions = revisions(target);
         Revision reached = present.revision();
         var log = ReverseHistory.of(store, target, present.transaction() + 1);
         while (log.hasNext()) {
@@ -283,7 +298,7 @@ public final class PastService {
                 return snapshot(target, revision, configuration, transaction.index(), transaction.time());
             }
             configuration = configuration.before(change, models);
-            reached = new Revision(change.revision().value() - 1);
+            reached = revisions.previous(change.revision());
         }
         if (!reached.equals(revision)) {
             throw notFound(target, revision, "the oldest that is kept is " + reached);

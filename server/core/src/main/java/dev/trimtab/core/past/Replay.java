@@ -7,6 +7,7 @@ import dev.trimtab.core.history.ReverseHistory;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.Change;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
@@ -30,12 +31,14 @@ public final class Replay {
     private final VisibleTarget present;
     private final TargetSnapshot now;
     private final Revision first;
+    private final Numbering revisions;
 
     Replay(PastService past, ConfigStore store, VisibleTarget present) {
         this.past = past;
         this.store = store;
         this.present = new VisibleTarget(TargetView.of(present.view().snapshot()), present.visibility());
         this.now = present.view().snapshot();
+        this.revisions = past.revisions(now.target());
         this.first = past.first(now.target());
         // Its past has the entries of removed targets, whose names may be somebody else's by now.
         if (now.target().equals(TargetId.SYSTEM) && !present.visibility().seesAllOf(Path.ROOT)) {
@@ -50,6 +53,7 @@ public final class Replay {
      */
     public VisibleTarget at(Revision revision) {
         Revision wanted = revision.value() == 0 ? first : revision;
+        past.requireOfThisHistory(now.target(), wanted);
         requireNear(wanted);
         return past.ownBefore(present, wanted);
     }
@@ -65,7 +69,7 @@ public final class Replay {
             if (!log.next().time().isAfter(time)) {
                 return at(reached);
             }
-            reached = new Revision(reached.value() - 1);
+            reached = revisions.previous(reached);
             requireNear(reached);
         }
         if (reached.compareTo(first) > 0 && !orOldest) {
@@ -77,7 +81,7 @@ public final class Replay {
 
     /** One change for each transaction after {@code start}, up to the present. Each is read when it is asked for. */
     public Iterator<Change> after(VisibleTarget start) {
-        int count = Math.toIntExact(now.revision().value() - start.revision().value());
+        int count = Math.toIntExact(changesSince(start.revision()));
         Deque<Long> indexes = new ArrayDeque<>(count);
         for (var log = backwards(); indexes.size() < count; ) {
             if (!log.hasNext()) {
@@ -116,8 +120,12 @@ public final class Replay {
         return ReverseHistory.of(store, now.target(), now.transaction() + 1);
     }
 
+    private long changesSince(Revision revision) {
+        return revisions.count(revision.value(), now.revision().value());
+    }
+
     private void requireNear(Revision revision) {
-        if (now.revision().value() - revision.value() > CHANGES_MAX) {
+        if (changesSince(revision) > CHANGES_MAX) {
             throw new Failure.FailedPrecondition("target " + now.target() + " has had more than " + CHANGES_MAX
                             + " changes since then; subscribe to its present values")
                     .asException();

@@ -97,7 +97,8 @@ public final class Retention {
     private long wanted(long needed) {
         var system = new VisibleTarget(targets.require(TargetId.SYSTEM), Visibility.ALL);
         Instant limit = limit(clock.instant().minus(Duration.ofDays(number(system, "days"))));
-        return Math.max(firstAfter(limit, needed), store.lastIndex() + 1 - number(system, "transactions"));
+        long oldestByCount = store.indexes().plus(store.lastIndex(), 1 - number(system, "transactions"));
+        return Math.max(firstAfter(limit, needed), oldestByCount);
     }
 
     /**

@@ -30,6 +30,7 @@ import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.core.southbound.state.TargetState;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.Targets;
@@ -69,6 +70,7 @@ final class BackendController implements Controller {
             Results results,
             Releases releases,
             RevisionMarks marks,
+            Jumps jumps,
             UnrestoredTargets unrestored,
             LongFunction<Optional<CommittedTransaction>> log,
             InitialSync initialSync,
@@ -208,7 +210,7 @@ final class BackendController implements Controller {
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
         watch = drift;
-        previewer = new Previewer(id.name(), backend, held);
+        previewer = new Previewer(id.name(), backend, held, shared.jumps().revisions(id.target()));
         Supervised driftCheck = shared.supervisor().start(drift);
         Runnable onApplied = () -> {
             supervision.succeeded();

@@ -7,6 +7,7 @@ import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.reconcile.SentRevisions;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -16,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Asks one adapter what a change would do. Thread-safe. */
-record Previewer(String name, Backend backend, SentRevisions held) {
+record Previewer(String name, Backend backend, SentRevisions held, Numbering revisions) {
     boolean isOffered() {
         return backend.features().hasPreview();
     }
@@ -30,7 +31,7 @@ record Previewer(String name, Backend backend, SentRevisions held) {
             return unknown("the change has secrets that you may not see");
         }
         if (held.confirmed()
-                .filter(last -> last.revision().next().equals(change.revision()))
+                .filter(last -> revisions.next(last.revision()).equals(change.revision()))
                 .isEmpty()) {
             return unknown("the backend has not confirmed the latest transaction");
         }

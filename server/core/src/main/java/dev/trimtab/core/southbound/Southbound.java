@@ -21,6 +21,7 @@ import dev.trimtab.core.southbound.state.StateReports;
 import dev.trimtab.core.southbound.state.TargetState;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Change;
@@ -70,6 +71,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final Holdings holdings;
     private final Releases releases;
     private final RevisionMarks marks;
+    private final Jumps jumps;
     private final UnrestoredTargets unrestored;
     private final LongFunction<Optional<CommittedTransaction>> log;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
@@ -121,6 +123,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.results = new Results(store, outcomes);
         this.reports = new StateReports(targets, clock);
         this.holdings = new Holdings(store, targets);
+        this.jumps = store.jumps();
         this.marks = new RevisionMarks(store, targets);
         this.log = store::transaction;
         this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
@@ -361,6 +364,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 results,
                 releases,
                 marks,
+                jumps,
                 unrestored,
                 log,
                 initialSync,

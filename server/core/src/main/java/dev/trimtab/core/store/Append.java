@@ -11,7 +11,7 @@ import java.util.UUID;
  * A transaction as it is handed to the log. One without bases is no transaction and changes records only.
  *
  * @param id its own, which no other append has; later ones that build on it name it
- * @param bases the targets it changes, each with the state it was validated on; each revision goes up by one
+ * @param bases the targets it changes, each with the state it was validated on; each gets its next revision
  * @param reads further targets that it depends on and does not change, each with the state that it saw
  * @param payload what it changes; opaque to the store and not to be modified by anybody
  * @param records changed with it, all or none of it; each key once

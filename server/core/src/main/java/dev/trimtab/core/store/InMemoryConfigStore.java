@@ -2,6 +2,7 @@ package dev.trimtab.core.store;
 
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
 
 /** The store's rules on maps of one process; what the replicated state machine does, without the replication. */
 final class InMemoryConfigStore implements ConfigStore {
@@ -32,6 +34,20 @@ final class InMemoryConfigStore implements ConfigStore {
     public long lastIndex() {
         synchronized (state) {
             return state.lastIndex();
+        }
+    }
+
+    @Override
+    public Jumps jumps() {
+        synchronized (state) {
+            return state.jumps();
+        }
+    }
+
+    /** What a restore does to the numbers. Nobody may use the store meanwhile. */
+    void jump(Instant now, RandomGenerator random) {
+        synchronized (state) {
+            state.jump(now, random);
         }
     }
 

@@ -105,6 +105,11 @@ final class Records {
         });
     }
 
+    /** The versions go on above this one. */
+    void skipTo(long least) {
+        version = Math.max(version, least);
+    }
+
     private void put(StoredRecord record) {
         remove(record.key());
         records.put(record.key(), record);

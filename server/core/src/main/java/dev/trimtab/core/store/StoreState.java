@@ -1,10 +1,12 @@
 package dev.trimtab.core.store;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /**
  * The state that the log leads to and the rules that lead there; pure, so that every replica comes to the same.
@@ -22,6 +25,9 @@ import java.util.function.Consumer;
 public final class StoreState {
     private static final int FORMAT = 4;
 
+    /** Followed by the jumps. A state without any is written in the format before, which nodes of the earlier release read. */
+    private static final int FORMAT_WITH_JUMPS = 5;
+
     private final Consumer<LoggedTransaction> log;
     private final Map<TargetId, Base> present = new HashMap<>();
     private final Map<TargetId, Trail> trails = new HashMap<>();
@@ -29,6 +35,7 @@ public final class StoreState {
     private final Map<String, Long> terms = new HashMap<>();
     private final Records records = new Records();
     private long lastIndex;
+    private Jumps jumps = Jumps.NONE;
 
     /** @param log takes each committed transaction, in order */
     public StoreState(Consumer<LoggedTransaction> log) {
@@ -67,11 +74,12 @@ public final class StoreState {
     private CommitOutcome append(Append append) {
         Map<TargetId, Revision> revisions = new TreeMap<>();
         append.bases().forEach((target, base) -> {
-            Revision next = base.revision().next();
+            Revision next = jumps.revisions(target).next(base.revision());
             revisions.put(target, next);
             present.put(target, new Base(next, append.id()));
         });
-        append(new CommittedTransaction(lastIndex + 1, append.id(), revisions, append.payload()));
+        append(new CommittedTransaction(
+                jumps.transactions().next(lastIndex), append.id(), revisions, append.payload()));
         return new CommitOutcome.Committed(lastIndex);
     }
 
@@ -83,6 +91,16 @@ public final class StoreState {
         });
         lastIndex = transaction.index();
         log.accept(new LoggedTransaction(transaction, earlier));
+    }
+
+    /** Skips the numbers that a history which went on from this state may have used. Called before there is a log, never while one is applied. */
+    public void jump(Instant now, RandomGenerator random) {
+        jumps = jumps.and(lastIndex, Maps.transformValues(present, Base::revision), now, random);
+        records.skipTo(jumps.newest());
+    }
+
+    public Jumps jumps() {
+        return jumps;
     }
 
     public long lastIndex() {
@@ -148,7 +166,8 @@ public final class StoreState {
      * <p>Maps are written in the order of their keys, because a hash map's own order is no part of the state.
      */
     public void writeTo(DataOutput out) throws IOException {
-        out.writeInt(FORMAT);
+        boolean hasJumps = jumps.newest() > 0;
+        out.writeInt(hasJumps ? FORMAT_WITH_JUMPS : FORMAT);
         out.writeLong(lastIndex);
         StoreFormat.writeBases(new TreeMap<>(present), out);
         StoreFormat.writeList(List.copyOf(new TreeMap<>(trails).entrySet()), out, (trail, to) -> {
@@ -162,6 +181,9 @@ public final class StoreState {
         });
         answers.writeHeld(out);
         records.writeTo(out);
+        if (hasJumps) {
+            jumps.writeTo(out);
+        }
     }
 
     /**
@@ -173,8 +195,9 @@ public final class StoreState {
     public static StoreState readFrom(DataInput in, Consumer<LoggedTransaction> log) throws IOException {
         int format = in.readInt();
         var state = new StoreState(log);
-        if (format != FORMAT) {
-            throw new IOException("state of format " + format + ", this version reads " + FORMAT);
+        if (format != FORMAT && format != FORMAT_WITH_JUMPS) {
+            throw new IOException(
+                    "state of format " + format + ", this version reads " + FORMAT + " and " + FORMAT_WITH_JUMPS);
         }
         state.lastIndex = in.readLong();
         state.present.putAll(StoreFormat.readBases(in));
@@ -185,6 +208,7 @@ public final class StoreState {
                 .forEach(term -> state.terms.put(term.getKey(), term.getValue()));
         state.answers.readHeld(in);
         state.records.readFrom(in);
+        state.jumps = format == FORMAT ? Jumps.NONE : Jumps.readFrom(in);
         return state;
     }
 }

@@ -9,8 +9,8 @@ public interface TransactionLog {
     /**
      * Commits a batch as one entry of the log, with one fsync, in order.
      *
-     * <p>Each append is judged on top of the ones before it: the ones whose targets are as they were built on get the next indexes
-     * without a gap, the others answer {@link CommitOutcome.Conflict} and change nothing. What was built on a refused append is
+     * <p>Each append is judged on top of the ones before it: the ones whose targets are as they were built on get the next indexes,
+     * the others answer {@link CommitOutcome.Conflict} and change nothing. What was built on a refused append is
      * refused too, in this batch and in every later one. Records are judged and changed with their append; one that is not as the
      * append wants it answers {@link CommitOutcome.RecordConflict}.
      *
@@ -22,8 +22,23 @@ public interface TransactionLog {
      */
     List<CommitOutcome> commit(List<Append> batch);
 
-    /** Index of the newest committed transaction; 0 when there is none. Indexes begin at 1 and have no gap. */
+    /** Index of the newest committed transaction; 0 when there is none. Indexes begin at 1, and have a gap only where {@link #jumps} says. */
     long lastIndex();
+
+    /** Where restores have skipped numbers. It stays the same while the store is open. */
+    default Jumps jumps() {
+        return Jumps.NONE;
+    }
+
+    /** The indexes that transactions get. */
+    default Numbering indexes() {
+        return jumps().transactions();
+    }
+
+    /** Index of the newest transaction that is deleted; 0 when none is. */
+    default long lastDeleted() {
+        return indexes().previous(firstIndex());
+    }
 
     /** Index of the oldest transaction that is kept; 1 when there is none. Another node may keep more, or fewer. */
     long firstIndex();
@@ -35,9 +50,9 @@ public interface TransactionLog {
     void deleteBefore(long index);
 
     /**
-     * Committed transactions in the order of their indexes, without gap.
+     * Committed transactions in the order of their indexes, with none left out.
      *
-     * @param from first index wanted, at least 1; where it is deleted, the answer begins at {@link #firstIndex}
+     * @param from first index wanted, at least 1; where it is deleted or skipped, the answer begins with the next one that is kept
      * @param max most transactions to give, at least 1; fewer are given where they end or grow large, but at least one
      * @return empty when {@code from} is after the last index
      */

@@ -35,6 +35,7 @@ class BackupFileTest {
                 assertThat(data).as("byte %d", at).doesNotExist();
                 continue;
             }
+            Files.delete(data.resolve(BackupFile.MARK));
             assertThat(files(data)).as("byte %d", at).isEqualTo(FILES);
             harmless++;
         }

@@ -15,6 +15,7 @@ import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TestRestores;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TestModels;
@@ -79,6 +80,28 @@ class RetentionTest {
         assertThat(targets.require(SHOP).snapshot().revision()).isEqualTo(revision);
         price();
         assertThat(targets.require(SHOP).snapshot().revision()).isEqualTo(revision.next());
+    }
+
+    @Test
+    void transactionsAreCountedAcrossAJumpOfTheirNumbers() throws IOException {
+        commit(update(TargetId.SYSTEM, "/system/retention", "{\"transactions\":100}"));
+        price();
+        deleting.close();
+        service.close();
+        TestRestores.jump(store);
+        restart();
+
+        commit(update(SHOP, "/item[name=tea]/price", "1000"));
+        long first = store.lastIndex();
+        var price = new AtomicLong();
+        await().pollInterval(Duration.ofMillis(1)).until(() -> {
+            commit(update(SHOP, "/item[name=tea]/price", Long.toString(price.incrementAndGet())));
+            return store.firstIndex() > 1;
+        });
+
+        assertThat(store.read(1, 200)).hasSizeGreaterThanOrEqualTo(100);
+        restart();
+        assertThat(targets.require(SHOP).snapshot().revision().value()).isEqualTo(first + price.get());
     }
 
     @Test

@@ -63,9 +63,9 @@ class StoreStateTest {
     @Test
     void stateOfAnUnknownFormatIsRefused() throws IOException {
         byte[] bytes = bytes(filled());
-        bytes[3]++;
+        bytes[3] = 6;
 
-        assertThatIOException().isThrownBy(() -> read(bytes)).withMessageContaining("format 5");
+        assertThatIOException().isThrownBy(() -> read(bytes)).withMessageContaining("format 6");
     }
 
     @Test

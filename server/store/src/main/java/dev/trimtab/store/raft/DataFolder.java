@@ -56,6 +56,7 @@ final class DataFolder implements AutoCloseable {
             try {
                 data.checkFormat();
                 Files.createDirectories(data.raft());
+                data.finishRestore();
                 return data;
             } catch (IOException | RuntimeException e) {
                 data.close();
@@ -150,6 +151,18 @@ final class DataFolder implements AutoCloseable {
             throw new StartException("the data folder " + folder + " has a log but no file FORMAT: it is not complete");
         }
         writeFormat(folder, format(key));
+    }
+
+    /** At the first start, and not when the backup is unpacked, so that each copy of a restored folder gets numbers of its own. */
+    private void finishRestore() throws IOException {
+        Path mark = folder.resolve(BackupFile.MARK);
+        if (Files.exists(mark)) {
+            if (isEmpty(raft()) && Files.notExists(cluster())) { // otherwise an earlier release has gone on from it
+                origin().jump();
+            }
+            Files.delete(mark);
+            DurableFiles.force(folder);
+        }
     }
 
     /** Replaces the file {@link #FORMAT_FILE} of a folder atomically. */

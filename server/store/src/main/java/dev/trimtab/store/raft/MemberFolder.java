@@ -89,7 +89,8 @@ public final class MemberFolder implements AutoCloseable {
                     var _ = RatisMachine.apply(state, entry);
                 }
             });
-            // As after a restore, backends may have seen terms and changes that this node has not.
+            // As after a restore, clients and backends may have seen numbers, terms and changes that this node has not.
+            state.replica().jump();
             state.writeSeed(random.nextLong(1, Long.MAX_VALUE), first.seed(data));
         } finally {
             state.replica().close();

@@ -10,6 +10,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
@@ -45,6 +47,13 @@ record Origin(Path file, DataKey key) {
         }
         byte[] plain = key.decrypt(NAME, bytes);
         return StoreState.readFrom(new DataInputStream(new ByteArrayInputStream(plain)), log);
+    }
+
+    /** Skips the numbers that the server of the backup may have given out since. There must be no log yet. */
+    void jump() throws IOException {
+        StoreState state = read(_ -> {});
+        state.jump(Instant.now(), new SecureRandom());
+        DurableFiles.replace(file, encode(state, key));
     }
 
     /** Tells it from other ones; 0 for the empty state. */

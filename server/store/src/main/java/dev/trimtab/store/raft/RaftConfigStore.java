@@ -9,6 +9,7 @@ import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.store.StoreState;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.store.TargetResult;
@@ -120,6 +121,11 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     @Override
     public long lastIndex() {
         return view.read(StoreState::lastIndex);
+    }
+
+    @Override
+    public Jumps jumps() {
+        return view.read(StoreState::jumps);
     }
 
     @Override

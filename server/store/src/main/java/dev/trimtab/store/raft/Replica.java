@@ -9,6 +9,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +90,14 @@ final class Replica {
         return new StoreAnswer(index, outcomes, 0);
     }
 
+    /** Skips the numbers that the lost members may have given out. Nothing may be applied after it; the state is to be written. */
+    void jump() {
+        view.apply(view.appliedIndex(), state -> {
+            state.jump(Instant.now(), new SecureRandom());
+            return state;
+        });
+    }
+
     /** Drops the batch that a proposer has staged and will not finish. */
     void dropStaged(long proposer) {
         staged.drop(proposer);
@@ -126,7 +136,7 @@ final class Replica {
     }
 
     private void continueFrom(long index, StoreState state) throws IOException {
-        transactions.goOnAfter(state.lastIndex());
+        transactions.goOnAfter(state.lastIndex(), state.jumps().transactions());
         transactions.relyOnLast(index);
         view.replace(index, state);
     }

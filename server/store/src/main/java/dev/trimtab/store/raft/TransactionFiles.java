@@ -6,6 +6,7 @@ import dev.trimtab.core.backup.BackupWriter;
 import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.LoggedTransaction;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.store.TargetHistory;
 import dev.trimtab.model.TargetId;
 import java.io.BufferedOutputStream;
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committed transactions, in files of which each begins where the one before it ends.
+ * The committed transactions, in files of which each begins where the one before it ends. A jump of the numbers begins a new file.
  *
  * <p>The state machine appends to them as it applies the log. They are forced to the disk only before a snapshot is taken: after a crash
  * they are cut back to what the snapshot knows, and the log, which is forced for every commit, writes the rest again. See ADR 0018.
@@ -57,6 +58,7 @@ final class TransactionFiles implements AutoCloseable {
     private @Nullable DataOutputStream out;
     private long written;
     private long last;
+    private volatile Numbering indexes = Numbering.WITHOUT_GAPS;
 
     private TransactionFiles(Path folder, DataKey key, long segmentBytesMax) {
         this.folder = folder;
@@ -108,12 +110,13 @@ final class TransactionFiles implements AutoCloseable {
     }
 
     /**
-     * What comes after transaction {@code index} will be appended again. The files stay as they are until then.
+     * What comes after the last transaction of a state will be appended again. The files stay as they are until then.
      *
      * @throws IOException when the files do not have that transaction whole
      */
-    void goOnAfter(long index) throws IOException {
+    void goOnAfter(long index, Numbering numbering) throws IOException {
         close();
+        indexes = numbering;
         if (index > 0) {
             segmentOf(index).read(index, index, Long.MAX_VALUE);
         }
@@ -192,18 +195,19 @@ final class TransactionFiles implements AutoCloseable {
     /** Appends the next transaction; readers find it after {@link #flush}. */
     void append(LoggedTransaction logged) {
         try {
-            if (logged.transaction().index() != last + 1) {
-                throw new IllegalStateException(
-                        "transaction " + logged.transaction().index() + " does not follow " + last);
+            long index = logged.transaction().index();
+            if (index != indexes.next(last)) {
+                throw new IllegalStateException("transaction " + index + " does not follow " + last);
             }
             if (out == null) {
-                cut();
-            } else if (written >= segmentBytesMax) {
+                cut(index);
+            }
+            if (written > 0 && (written >= segmentBytesMax || index != last + 1)) {
                 close();
-                begin(last + 1, 0);
+                begin(index, 0);
             }
             written += requireNonNull(segments.lastEntry()).getValue().write(logged, requireNonNull(out));
-            last++;
+            last = index;
             remember(logged.transaction());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -255,7 +259,7 @@ final class TransactionFiles implements AutoCloseable {
     }
 
     /** Removes what lies after the last transaction and goes on there. */
-    private void cut() throws IOException {
+    private void cut(long next) throws IOException {
         for (TransactionSegment later :
                 List.copyOf(segments.tailMap(last, false).values())) {
             Files.delete(later.file());
@@ -263,7 +267,7 @@ final class TransactionFiles implements AutoCloseable {
         segments.tailMap(last, false).clear();
         var newest = segments.lastEntry();
         if (newest == null) {
-            begin(last + 1, 0);
+            begin(next, 0);
         } else {
             begin(newest.getKey(), newest.getValue().endOf(last));
         }
@@ -289,8 +293,11 @@ final class TransactionFiles implements AutoCloseable {
             throw new IllegalArgumentException("from and max begin at 1, not " + from + " and " + max);
         }
         while (true) {
-            long first = Math.max(from, firstIndex());
-            long end = Math.min(newest, first + max - 1);
+            if (from > newest) {
+                return List.of();
+            }
+            long first = indexes.next(Math.max(from, firstIndex()) - 1);
+            long end = Math.min(newest, indexes.plus(first, max - 1L));
             try {
                 List<CommittedTransaction> found = readRecent(first, end);
                 return found.isEmpty() ? readFiles(first, end) : found;
@@ -309,7 +316,9 @@ final class TransactionFiles implements AutoCloseable {
 
     private List<CommittedTransaction> readRecent(long from, long end) {
         List<CommittedTransaction> found = new ArrayList<>();
-        for (var next = recent.get(from); next != null && next.index() <= end; next = recent.get(next.index() + 1)) {
+        for (var next = recent.get(from);
+                next != null && next.index() <= end;
+                next = recent.get(indexes.next(next.index()))) {
             found.add(next);
         }
         return found;
@@ -318,9 +327,11 @@ final class TransactionFiles implements AutoCloseable {
     private List<CommittedTransaction> readFiles(long from, long end) throws IOException {
         List<CommittedTransaction> found = new ArrayList<>();
         long bytes = 0;
-        for (long next = from; next <= end && bytes < ANSWER_BYTES_MAX; next = from + found.size()) {
+        for (long next = from;
+                next <= end && bytes < ANSWER_BYTES_MAX;
+                next = indexes.next(found.getLast().index())) {
             Long following = segments.higherKey(next);
-            long to = following == null ? end : Math.min(end, following - 1);
+            long to = following == null ? end : Math.min(end, indexes.previous(following));
             for (var logged : segmentOf(next).read(next, to, ANSWER_BYTES_MAX - bytes)) {
                 found.add(logged.transaction());
                 bytes += logged.transaction().payload().length;

@@ -79,7 +79,12 @@ class DeletedBeginningTest {
                 assertThat(server.revision()).isEqualTo(revision);
                 assertThat(server.store.firstIndex()).isGreaterThan(1);
                 assertThat(server.price("again").index()).isEqualTo(last.index());
-                assertThat(server.price("").revisions()).containsEntry(SHOP, revision.next());
+                assertThat(server.price("").revisions())
+                        .containsEntry(
+                                SHOP,
+                                one.equals(data)
+                                        ? revision.next()
+                                        : new Revision(server.store.jumps().newest()));
             }
         }
     }

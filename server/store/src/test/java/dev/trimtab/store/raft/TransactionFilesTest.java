@@ -10,14 +10,19 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.LoggedTransaction;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.store.StoreState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,12 +54,68 @@ class TransactionFilesTest {
     }
 
     @Test
+    void numbersJumpIntoAFileOfTheirOwnAlsoWhenTheLogIsAppliedAgain() throws IOException {
+        fill(4, "a");
+        long first = 0;
+        for (int start = 0; start < 2; start++) {
+            try (var files = open()) {
+                first = jumpAndAppendTwo(files);
+                assertThat(files.read(3, 3, first + 1))
+                        .extracting(CommittedTransaction::index)
+                        .containsExactly(3L, 4L, first);
+            }
+        }
+
+        try (var files = open()) {
+            files.goOnAfter(first + 1, jumped(_ -> {}).jumps().transactions());
+            assertThat(list()).hasSize(2);
+            assertThat(files.read(3, 100, first + 1))
+                    .extracting(CommittedTransaction::index)
+                    .containsExactly(3L, 4L, first, first + 1);
+            assertThat(files.read(5, 1, first + 1))
+                    .extracting(CommittedTransaction::index)
+                    .containsExactly(first);
+            assertThat(files.read(5, 1, 4)).isEmpty();
+            assertThat(files.before(LEAF_1, first, Long.MAX_VALUE, 9))
+                    .extracting(CommittedTransaction::index)
+                    .containsExactly(first, 3L, 1L);
+
+            files.relyOnLast(1);
+            files.deleteBefore(first, 1);
+            assertThat(files.firstIndex()).isEqualTo(first);
+        }
+    }
+
+    private static long jumpAndAppendTwo(TransactionFiles files) throws IOException {
+        StoreState state = jumped(files::append);
+        files.goOnAfter(4, state.jumps().transactions());
+        state.commit(append(LEAF_1, 2, "b"));
+        state.commit(append(LEAF_2, 2, "b"));
+        files.flush();
+        return state.jumps().newest();
+    }
+
+    /** The state after four transactions and a restore. */
+    private static StoreState jumped(Consumer<LoggedTransaction> later) {
+        var state = new StoreState(logged -> {
+            if (logged.transaction().index() > 4) {
+                later.accept(logged);
+            }
+        });
+        for (int i = 0; i < 4; i++) {
+            state.commit(append(i % 2 == 0 ? LEAF_1 : LEAF_2, i / 2, "a"));
+        }
+        state.jump(Instant.parse("2027-01-01T00:00:00Z"), new Random(1));
+        return state;
+    }
+
+    @Test
     void whatIsAppendedAfterAnEarlierTransactionTakesThePlaceOfTheRest() throws IOException {
         fill(3000, "a");
 
         try (var files = open()) {
-            files.goOnAfter(0);
-            files.goOnAfter(1001);
+            files.goOnAfter(0, Numbering.WITHOUT_GAPS);
+            files.goOnAfter(1001, Numbering.WITHOUT_GAPS);
             assertThat(list()).as("nothing is cut before something is written").hasSizeGreaterThan(5);
             appendUpTo(files, 1001, 1010, "b");
 
@@ -74,13 +135,13 @@ class TransactionFilesTest {
 
         try (var files = open()) {
             assertThatIOException()
-                    .isThrownBy(() -> files.goOnAfter(11))
+                    .isThrownBy(() -> files.goOnAfter(11, Numbering.WITHOUT_GAPS))
                     .withMessageContaining("1.transactions is damaged: it ends before transaction 11");
         }
         Files.delete(list().getFirst());
         try (var files = open()) {
             assertThatIOException()
-                    .isThrownBy(() -> files.goOnAfter(5))
+                    .isThrownBy(() -> files.goOnAfter(5, Numbering.WITHOUT_GAPS))
                     .withMessageContaining("does not have transaction 5");
         }
     }
@@ -105,7 +166,7 @@ class TransactionFilesTest {
     @Test
     void whatIsAppendedAfterOneSnapshotIsForcedBeforeTheNext() throws IOException {
         try (var files = open()) {
-            files.goOnAfter(0);
+            files.goOnAfter(0, Numbering.WITHOUT_GAPS);
             appendUpTo(files, 0, 10, "a");
             files.force();
             appendUpTo(files, 10, 20, "a");
@@ -118,7 +179,7 @@ class TransactionFilesTest {
     @Test
     void snapshotFollowsAlsoWhenFilesThatWereWrittenJustNowAreDeleted() throws IOException {
         try (var files = open()) {
-            files.goOnAfter(0);
+            files.goOnAfter(0, Numbering.WITHOUT_GAPS);
             appendUpTo(files, 0, 3000, "a");
             files.relyOnLast(1);
             files.deleteBefore(2000, 1);
@@ -131,7 +192,7 @@ class TransactionFilesTest {
     /** Odd ones change {@code leaf-1}, even ones {@code leaf-2}. */
     private void fill(int count, String payload) throws IOException {
         try (var files = open()) {
-            files.goOnAfter(0);
+            files.goOnAfter(0, Numbering.WITHOUT_GAPS);
             appendUpTo(files, 0, count, payload);
             files.force();
         }

@@ -8,8 +8,8 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Connector;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Targets;
@@ -39,7 +39,7 @@ public final class Releases implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Releases.class);
     private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
 
-    private final RecordStore store;
+    private final ConfigStore store;
     private final Table<AdapterRecord> adapters;
     private final Targets targets;
     private final Connector connector;
@@ -58,7 +58,7 @@ public final class Releases implements AutoCloseable {
 
     /** @param onReleased told of an adapter that has released a target, whose objects another target may be waiting for */
     public Releases(
-            RecordStore store,
+            ConfigStore store,
             Targets targets,
             Connector connector,
             Mastership mastership,

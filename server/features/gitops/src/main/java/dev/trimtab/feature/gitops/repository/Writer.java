@@ -6,6 +6,7 @@ import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Visibility;
@@ -83,7 +84,7 @@ final class Writer {
         for (long last = services.transactions().shown(); scanned < last; ) {
             List<CommittedTransaction> next = services.store().read(scanned + 1, READ_MAX);
             if (next.isEmpty()
-                    || next.getFirst().index() > scanned + 1
+                    || next.getFirst().index() > services.store().indexes().next(scanned)
                     || next.stream()
                             .flatMap(one -> one.revisions().keySet().stream())
                             .distinct()
@@ -103,7 +104,9 @@ final class Writer {
         skipped.clear();
         long last = services.transactions().shown();
         long written = position.written < 0 ? -1 : Math.max(position.written, Math.min(scanned, last));
-        boolean hasLog = written >= 0 && written + 1 >= services.store().firstIndex() && last - written <= BATCH_MAX;
+        boolean hasLog = written >= 0
+                && written >= services.store().lastDeleted()
+                && services.store().indexes().count(written, last) <= BATCH_MAX;
         if (hasLog) {
             transactions(position, checkout, written, last);
         }
@@ -127,9 +130,10 @@ final class Writer {
         var changed = new ChangedFiles();
         long count = 0;
         boolean followsGit = false;
-        for (long next = written + 1; next <= last; next += READ_MAX) {
+        Numbering indexes = services.store().indexes();
+        for (long read = written; read < last; read = indexes.plus(read, READ_MAX)) {
             for (CommittedTransaction committed :
-                    services.store().read(next, (int) Math.min(READ_MAX, last - next + 1))) {
+                    services.store().read(read + 1, (int) Math.min(READ_MAX, indexes.count(read, last)))) {
                 if (committed.revisions().keySet().stream().anyMatch(target -> services.isIn(repository, target))) {
                     Transaction transaction = TransactionCodec.decode(committed);
                     add(transaction, changed);
