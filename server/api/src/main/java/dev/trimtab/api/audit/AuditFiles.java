@@ -1,5 +1,6 @@
 package dev.trimtab.api.audit;
 
+import com.google.common.collect.Comparators;
 import dev.trimtab.core.audit.AuditEvent;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,6 +42,12 @@ final class AuditFiles implements AutoCloseable {
     private AuditLine last;
     private FileChannel newest;
     private LocalDate day;
+    /** The latest time of an event in the buffer, and in the newest file. */
+    private Instant latestBuffered = Instant.MIN;
+
+    private Instant latestWritten;
+    private Path newestFile;
+
     /** Number of the last event that is in a file. */
     private long written;
 
@@ -51,7 +59,9 @@ final class AuditFiles implements AutoCloseable {
         this.last = last;
         this.written = last.number();
         this.newest = append(newest);
-        this.day = day(Files.getLastModifiedTime(newest).toInstant());
+        this.newestFile = newest;
+        this.latestWritten = Files.getLastModifiedTime(newest).toInstant();
+        this.day = day(latestWritten);
     }
 
     private static LocalDate day(Instant time) {
@@ -76,7 +86,7 @@ final class AuditFiles implements AutoCloseable {
         return new AuditFiles(folder, settings, clock, last, files.getFirst());
     }
 
-    private static Path file(Path folder, long first) {
+    static Path file(Path folder, long first) {
         return folder.resolve("audit-%019d.jsonl".formatted(first));
     }
 
@@ -123,6 +133,7 @@ final class AuditFiles implements AutoCloseable {
     AuditLine add(Instant time, AuditEvent event, boolean recovered) {
         last = last.next(time, event, recovered);
         buffer.append(last.text());
+        latestBuffered = Comparators.max(latestBuffered, time);
         return last;
     }
 
@@ -152,6 +163,8 @@ final class AuditFiles implements AutoCloseable {
             force();
             newest.close();
             newest = next;
+            newestFile = file(folder, written + 1);
+            latestWritten = Instant.MIN;
             deleteOld();
         }
         day = day(clock.instant());
@@ -167,6 +180,17 @@ final class AuditFiles implements AutoCloseable {
             throw e;
         }
         written = last.number();
+        dateByLatestEvent();
+    }
+
+    /** A search takes it that no event is later than its file, also after a clock that was ahead is corrected. */
+    private void dateByLatestEvent() throws IOException {
+        latestWritten = Comparators.max(latestWritten, latestBuffered);
+        latestBuffered = Instant.MIN;
+        if (latestWritten.isAfter(
+                Files.getLastModifiedTime(newestFile).toInstant().plusSeconds(1))) {
+            Files.setLastModifiedTime(newestFile, FileTime.from(latestWritten));
+        }
     }
 
     /** Refusals do not count against the limit, or whoever can be refused could push the other events out. */

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -49,17 +50,23 @@ public record AuditFilter(
                 (before.isBefore(query.until()) ? before : query.until()).toString());
     }
 
-    /** Searches the files of a folder, until the older ones can have nothing newer than what was found. */
+    /** Searches the files of a folder, but for those that can have nothing newer than what was found. */
     public Found search(Path folder) throws IOException {
-        var search = new AuditSearch(query());
+        return search(folder, (_, _) -> {});
+    }
+
+    /** The same, telling {@code gaps} as {@link AuditSearch} does. */
+    Found search(Path folder, BiConsumer<Instant, Instant> gaps) throws IOException {
+        var search = new AuditSearch(query(), gaps);
+        List<Path> files = Files.isDirectory(folder) ? AuditFiles.newestFirst(folder) : List.of();
         var newest = new PriorityQueue<JsonNode>(Comparator.comparing(AuditMerge::time));
-        for (Path file : Files.isDirectory(folder) ? AuditFiles.newestFirst(folder) : List.<Path>of()) {
+        for (Path file : files) {
             try {
                 Instant oldest = newest.size() < limit ? search.query().since() : AuditMerge.time(newest.element());
                 if (Files.getLastModifiedTime(file).toInstant().plusSeconds(1).isBefore(oldest)) {
-                    break;
+                    continue;
                 }
-                search.forEachMatch(file, event -> {
+                search.forEachMatch(file, files, event -> {
                     newest.add(event);
                     if (newest.size() > limit) {
                         newest.remove();

@@ -14,6 +14,7 @@ import dev.trimtab.core.history.RecoveredEvent;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -32,7 +33,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,16 +46,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditLog implements Audit, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    static final Duration PAUSE = Duration.ofMillis(100);
     private static final int WAITING_MAX = 50_000;
 
     /** How long a transaction may be without an event: its caller may have got no outcome. */
     private static final Duration COMPLETED_EVERY = Duration.ofMinutes(1);
 
     private static final Duration SUMMARY_EVERY = Duration.ofMinutes(10);
+    private static final Duration TAKE_OVER_RETRY = Duration.ofSeconds(1);
     private static final int RECOVERED_AT_ONCE = 1000;
 
     private final java.nio.file.Path folder;
+    private final AuditSettings settings;
     private final AuditFiles files;
     private final RefusalBudget refusals;
     private final Authorizer authorizer;
@@ -66,7 +68,12 @@ public final class AuditLog implements Audit, AutoCloseable {
             Thread.ofPlatform().daemon().name("trimtab-audit").factory());
 
     private @Nullable ConfigStore store;
-    private volatile @Nullable Function<AuditQuery, Page> ofCluster;
+    private volatile @Nullable AuditCopier copier;
+    private volatile @Nullable Turn turn;
+
+    /** Whether the transactions of all earlier leaders have an event. */
+    private volatile boolean hasTakenOver;
+
     private OwnTerms own = OwnTerms.ALL;
 
     /** Null until it is read, and after a write has failed. */
@@ -80,21 +87,31 @@ public final class AuditLog implements Audit, AutoCloseable {
     private record Noted(Instant time, AuditEvent event) {}
 
     /**
+     * This node leads.
+     *
+     * @param inherited the last transaction of the leaders before
+     */
+    private record Turn(String node, long term, Instant since, long inherited, ConfigStore store) {}
+
+    /**
      * Some events, the newest first, each as it was written.
      *
      * @param next the {@code before} of the next page; empty on the last
-     * @param unreachable the nodes of a cluster whose events are missing
+     * @param unreachable the members of a cluster that do not answer; their events are found as far as they were copied
+     * @param missing the times that the query asks for of which events are gone, the newest first
      */
-    public record Page(List<JsonNode> events, OptionalLong next, List<String> unreachable) {
+    public record Page(List<JsonNode> events, OptionalLong next, List<String> unreachable, List<AuditGap> missing) {
         Page(List<JsonNode> events, OptionalLong next) {
-            this(events, next, List.of());
+            this(events, next, List.of(), List.of());
         }
     }
 
     private AuditLog(java.nio.file.Path folder, AuditSettings settings, Authorizer authorizer, InstantSource clock)
             throws IOException {
         this.folder = folder;
+        this.settings = settings;
         this.files = AuditFiles.open(folder, settings, clock);
+        new LastTerm(folder).end();
         this.refusals = new RefusalBudget(settings.refusalBytesADay());
         this.authorizer = authorizer;
         this.clock = clock;
@@ -131,15 +148,96 @@ public final class AuditLog implements Audit, AutoCloseable {
         }
     }
 
-    /** Makes {@link #page} search the audit logs of all nodes of a cluster. */
-    public void searchAllNodesWith(Function<AuditQuery, Page> search) {
-        ofCluster = search;
+    /** Says that this node is a member of a cluster, whose other logs are searched too. Called before {@link #lead}. */
+    public void shareThrough(AuditCopier ofCluster) {
+        copier = ofCluster;
+    }
+
+    /** Says that this node writes the events from now on. Called once, after {@link #follow} and before anything is committed. */
+    public void lead(String node, long term) throws IOException {
+        ConfigStore transactions = Objects.requireNonNull(store);
+        var begun = new Turn(node, term, clock.instant(), transactions.lastIndex(), transactions);
+        new LastTerm(folder).begin(term);
+        turn = begun;
+        try {
+            announce(begun);
+        } catch (FailureException e) { // a server whose disk is full starts all the same, and the controller retries
+            log.atWarn()
+                    .addKeyValue("reason", e.failure().message())
+                    .log("the store does not know yet who writes the audit log");
+        }
+    }
+
+    private void announce(Turn begun) throws IOException {
+        new Leaders(begun.store()).add(NodeLog.own(folder).id(), begun.node(), begun.term(), begun.since());
+    }
+
+    /** Adds an event for each transaction of the earlier leaders that has none, once their logs are copied. */
+    void takeOver() {
+        Turn begun = turn;
+        AuditCopier ofCluster = copier;
+        if (begun == null || hasTakenOver) {
+            return;
+        }
+        try {
+            announce(begun);
+            if (ofCluster == null || ofCluster.copyFromAll()) {
+                new LostEvents(folder).find(begun.store(), begun.inherited(), lost -> recoverLost(lost, begun));
+                hasTakenOver = true;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the audit log cannot be completed from the transactions", e);
+        }
+    }
+
+    private void recoverLost(List<CommittedTransaction> transactions, Turn begun) {
+        Instant oldest = oldestKept();
+        List<CommittedTransaction> lost = transactions.stream()
+                .filter(one -> History.time(one).isAfter(oldest))
+                .toList();
+        if (!lost.isEmpty()) {
+            new Leaders(begun.store()).addLoss(History.time(lost.getFirst()));
+            onWriter(() -> addRecovered(lost));
+        }
+    }
+
+    private synchronized void addRecovered(List<CommittedTransaction> lost) {
+        for (CommittedTransaction committed : lost) {
+            AuditLine line = files.add(History.time(committed), RecoveredEvent.of(committed), true);
+            if (coverage != null) {
+                coverage.add(committed.index(), line.number());
+            }
+        }
+        try {
+            files.flush();
+            files.force();
+        } catch (IOException e) {
+            coverage = null;
+            throw new UncheckedIOException("the audit log cannot be completed from the transactions", e);
+        }
+    }
+
+    private Instant oldestKept() {
+        return clock.instant().minus(Duration.ofDays(settings.days()));
+    }
+
+    /** In a cluster the {@link AuditCopier} does it. */
+    private void deleteOldCopies() {
+        try {
+            if (own.equals(OwnTerms.ALL)) {
+                new CopyBounds(folder, settings, clock).deleteOld();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("old files of the audit log cannot be deleted", e);
+        }
     }
 
     /** The periodic work, to be started after {@link #follow}. */
     public List<Controller> controllers() {
         return List.of(
                 Periodic.onEveryNode("audit-recovery", COMPLETED_EVERY, this::complete),
+                Periodic.onEveryNode("audit-take-over", TAKE_OVER_RETRY, this::takeOver),
+                Periodic.onEveryNode("audit-old-copies", SUMMARY_EVERY, this::deleteOldCopies),
                 Periodic.onEveryNode("audit-summary", SUMMARY_EVERY, this::writeAll));
     }
 
@@ -159,7 +257,7 @@ public final class AuditLog implements Audit, AutoCloseable {
             while (known.firstMissing() <= due) {
                 recover(transactions.read(known.firstMissing(), RECOVERED_AT_ONCE), known);
             }
-            known.save(files);
+            save(known);
             firstNeeded = known.firstMissing();
             due = transactions.lastIndex();
         } catch (IOException e) {
@@ -168,6 +266,13 @@ public final class AuditLog implements Audit, AutoCloseable {
         } catch (RuntimeException e) {
             coverage = null;
             throw e;
+        }
+    }
+
+    private void save(Coverage known) throws IOException {
+        known.save(files);
+        if (hasTakenOver) {
+            new LostEvents(folder).markChecked(known.firstMissing() - 1);
         }
     }
 
@@ -201,14 +306,14 @@ public final class AuditLog implements Audit, AutoCloseable {
         waiting.add(new Noted(clock.instant(), event));
         boolean isUrgent = event.action() == AuditEvent.Action.ADMINISTER && event.outcome() == AuditEvent.Outcome.DONE;
         if (count.incrementAndGet() > WAITING_MAX || isUrgent) {
-            awaitWriter();
+            onWriter(this::write);
         }
     }
 
     /** Not on the caller's thread: an interrupt of it would close the file for good. */
-    private void awaitWriter() {
+    private void onWriter(Runnable work) {
         try {
-            CompletableFuture.runAsync(this::write, writer).join();
+            CompletableFuture.runAsync(work, writer).join();
         } catch (RejectedExecutionException _) {
             // The audit log is closed.
         }
@@ -257,15 +362,29 @@ public final class AuditLog implements Audit, AutoCloseable {
             throw new Failure.Denied(principal.subject() + " may not read the audit record").asException();
         }
         writeAll();
-        Function<AuditQuery, Page> allNodes = ofCluster;
-        if (allNodes != null) {
-            return allNodes.apply(query);
-        }
+        Turn begun = turn;
+        AuditCopier ofCluster = copier;
         try {
-            return new AuditSearch(query).page(files.newestFirst());
+            return new AllLogsSearch(folder, begun == null ? "" : begun.node(), query)
+                    .page(
+                            ofCluster == null ? null : ofCluster.peers(),
+                            begun == null ? null : new Leaders(begun.store()),
+                            oldestKept(),
+                            clock.instant());
         } catch (IOException e) {
             throw new UncheckedIOException("the audit record cannot be read", e);
         }
+    }
+
+    java.nio.file.Path folder() {
+        return folder;
+    }
+
+    /** The files, with all events up to now. */
+    AuditOffer offer() throws IOException {
+        onWriter(this::writeAll);
+        Turn begun = turn;
+        return AuditOffer.of(folder, begun == null ? "" : begun.node(), false, clock.instant());
     }
 
     /** Writes what waits. */
@@ -275,8 +394,9 @@ public final class AuditLog implements Audit, AutoCloseable {
         writeAll();
         try (files) {
             if (coverage != null) {
-                coverage.save(files);
+                save(coverage);
             }
+            new LastTerm(folder).end();
         }
     }
 }

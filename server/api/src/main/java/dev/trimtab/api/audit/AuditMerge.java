@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Makes one page of what the nodes of a cluster have found; see {@link AuditFilter}. */
+/** Makes one page of what was found in the logs of several nodes, and in copies of them; see {@link AuditFilter}. */
 public final class AuditMerge {
     private AuditMerge() {}
 
@@ -24,9 +27,11 @@ public final class AuditMerge {
     }
 
     /** The newest {@code limit} events. Those of one microsecond stay on one page, unless they fill it. */
-    public static AuditLog.Page of(int limit, List<Part> parts) {
+    static AuditLog.Page of(int limit, List<Part> parts) {
+        Set<String> hashes = new HashSet<>();
         List<JsonNode> all = parts.stream()
                 .flatMap(part -> part.events().stream()
+                        .filter(event -> hashes.add(event.path("hash").asText()))
                         .<JsonNode>map(event -> event.<ObjectNode>deepCopy().put("node", part.node())))
                 .sorted(Comparator.comparing(AuditMerge::time)
                         .thenComparingLong(event -> event.path("number").asLong())
@@ -37,13 +42,25 @@ public final class AuditMerge {
                 .map(Part::node)
                 .toList();
         if (all.size() <= limit) {
-            return new AuditLog.Page(all, OptionalLong.empty(), unreachable);
+            return new AuditLog.Page(toldOnce(all), OptionalLong.empty(), unreachable, List.of());
         }
         long firstLeftOut = micros(all.get(limit));
         List<JsonNode> newer =
                 all.stream().filter(event -> micros(event) > firstLeftOut).toList();
         List<JsonNode> page = newer.isEmpty() ? all.subList(0, limit) : newer;
-        return new AuditLog.Page(page, OptionalLong.of(micros(page.getLast())), unreachable);
+        return new AuditLog.Page(toldOnce(page), OptionalLong.of(micros(page.getLast())), unreachable, List.of());
+    }
+
+    /** An event may have been recovered while the node that has it was away, and by two nodes. */
+    private static List<JsonNode> toldOnce(List<JsonNode> events) {
+        Set<Long> told = events.stream()
+                .filter(event -> !event.has("recovered"))
+                .map(event -> event.path("transaction").asLong())
+                .collect(Collectors.toCollection(HashSet::new));
+        return events.stream()
+                .filter(event -> !event.has("recovered")
+                        || told.add(event.path("transaction").asLong()))
+                .toList();
     }
 
     static Instant time(JsonNode event) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class Coverage {
     private static final String MARK = "complete";
     private static final Pattern SAVED = Pattern.compile("(\\d{1,18}) (\\d{1,18})\n");
-    private static final Pattern TRANSACTION =
+    static final Pattern TRANSACTION =
             Pattern.compile("^\\{\"number\":(\\d{1,18}),.*,\"transaction\":(\\d{1,18}),", Pattern.DOTALL);
 
     private final Path mark;
@@ -39,8 +39,7 @@ final class Coverage {
     }
 
     /**
-     * Reads what the files cover. Without the mark, transactions before the oldest one with an event count as covered: their events were
-     * deleted, or the data came from a backup.
+     * Reads what the files cover. Without the mark, transactions before the oldest one with an event are left to {@link LostEvents}.
      *
      * @param last the newest transaction of the store
      */

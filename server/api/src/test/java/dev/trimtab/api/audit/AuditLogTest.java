@@ -55,7 +55,9 @@ class AuditLogTest {
 
     private List<Path> files() throws IOException {
         try (var files = Files.list(folder)) {
-            return files.sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".jsonl"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -107,7 +109,7 @@ class AuditLogTest {
             assertThat(newest(audit, 10)).hasSize(2);
             assertThat(files()).hasSize(2);
 
-            now.updateAndGet(time -> time.plus(Duration.ofDays(2)));
+            now.updateAndGet(time -> time.plus(Duration.ofDays(2)).plusSeconds(60));
             record(audit, "three days later");
 
             assertThat(newest(audit, 10))
