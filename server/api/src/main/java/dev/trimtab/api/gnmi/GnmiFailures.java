@@ -123,7 +123,8 @@ final class GnmiFailures {
                 List.of(info("APPROVAL_REQUIRED", Map.of("approval", required.request())));
             case Failure.KeyReused reused ->
                 List.of(info("KEY_REUSED", Map.of("transaction", Long.toString(reused.transaction()))));
-            case Failure.OutcomeUnknown(String id) -> List.of(info("OUTCOME_UNKNOWN", Map.of("transaction", id)));
+            case Failure.OutcomeUnknown(String id) ->
+                List.of(info("OUTCOME_UNKNOWN", id.isEmpty() ? Map.of() : Map.of("transaction", id)));
             case Failure.Internal internal -> List.of(info("INTERNAL", Map.of("reference", internal.reference())));
             case Failure.Unauthenticated _,
                     Failure.Denied _,

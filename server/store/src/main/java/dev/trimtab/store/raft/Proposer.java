@@ -78,20 +78,20 @@ final class Proposer implements AutoCloseable {
     }
 
     private StoreAnswer answer(CompletableFuture<byte[]> future, long deadline) {
-        long next = view.read(state -> state.lastIndex()) + 1;
+
         try {
             CompletableFuture.anyOf(future, view.failure()).get(left(deadline), TimeUnit.NANOSECONDS);
             if (!future.isDone()) {
-                throw unknown(next);
+                throw unknown();
             }
             var answer = StoreAnswer.decode(future.get());
             view.await(answer.index(), Duration.ofNanos(left(deadline))); // committed even when this replica lags
             return answer;
         } catch (ExecutionException | TimeoutException _) {
-            throw unknown(next);
+            throw unknown();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw unknown(next);
+            throw unknown();
         }
     }
 
@@ -163,8 +163,8 @@ final class Proposer implements AutoCloseable {
         return new Failure.Unavailable("the store", RETRY_AFTER).asException();
     }
 
-    private static FailureException unknown(long next) {
-        return new Failure.OutcomeUnknown(Long.toString(next)).asException();
+    private static FailureException unknown() {
+        return new Failure.OutcomeUnknown().asException();
     }
 
     /** Ends the session, so that the group forgets it at once and not after the session timeout. */

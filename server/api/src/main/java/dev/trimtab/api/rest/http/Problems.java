@@ -99,9 +99,10 @@ public final class Problems {
                 Problem.of(429, "throttled", "Too much at once", detail).retryAfter(throttled.retryAfter());
             case Failure.Unavailable unavailable ->
                 Problem.of(503, "unavailable", "Not available now", detail).retryAfter(unavailable.retryAfter());
-            case Failure.OutcomeUnknown unknown ->
-                Problem.of(504, "outcome-unknown", "The outcome is not known", detail)
-                        .with("transaction", Long.parseLong(unknown.id()));
+            case Failure.OutcomeUnknown(String id) -> {
+                Problem problem = Problem.of(504, "outcome-unknown", "The outcome is not known", detail);
+                yield id.isEmpty() ? problem : problem.with("transaction", Long.parseLong(id));
+            }
             case Failure.Internal internal -> {
                 log.atError()
                         .addKeyValue("reference", internal.reference())
