@@ -1,30 +1,40 @@
 package dev.trimtab.api.identity;
 
+import com.google.common.collect.Comparators;
 import dev.trimtab.api.identity.Tokens.Claims;
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.Table;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The tokens whose users have logged out, each until it would have expired: a record of the store for each user.
+ * The tokens whose users have logged out: a record of the store for each user.
  *
- * <p>Of one user at most {@value #OF_ONE_USER_MAX} are kept. When there are more, all tokens end that the user got before the last of
- * them, also those of other programs: a logout is never refused, and nobody can fill the store with logouts.
+ * <p>No logout is ever forgotten, since the clock that says that its token has expired may be wrong. The oldest ones make room by moving the user's
+ * <em>horizon</em>: all tokens end that expire before it. So a logout is never refused, and nobody can fill the store with logouts.
  *
- * <p>A record has a line for each: the id of the token, or {@value #ALL} for all tokens that expire earlier than the line; then a space, and when
- * it expires in seconds since 1970.
+ * <p>A record has a line for each: the id of the token, or {@value #HORIZON}; then a space, and the time in seconds since 1970.
  */
 final class EndedTokens {
     static final String KEYS = "ended-tokens/";
+
     private static final int OF_ONE_USER_MAX = 100;
-    private static final String ALL = "*";
+
+    /** So many stay although they have expired, so that a clock that is ahead ends no other token. */
+    private static final int OF_ONE_USER_MIN = 10;
+
+    /** The records of so many users are shortened at one logout. */
+    private static final int SHORTENED_MAX = 10;
+
+    private static final String HORIZON = "*";
+
     private final Table<Map<String, Instant>> byUser;
     private final Clock clock;
 
@@ -48,31 +58,56 @@ final class EndedTokens {
                 .collect(Collectors.joining("\n"));
     }
 
+    /** The horizon of a user. It does not end the tokens that are issued while it stands, so a wrong clock locks nobody out. */
+    Instant horizon(String user) {
+        return byUser.get(user).map(EndedTokens::horizon).orElse(Instant.EPOCH);
+    }
+
+    private static Instant horizon(Map<String, Instant> ended) {
+        return ended.getOrDefault(HORIZON, Instant.EPOCH);
+    }
+
     boolean contains(Claims token) {
         return byUser.get(token.subject())
-                .filter(ended ->
-                        ended.containsKey(token.id()) || token.expires().isBefore(ended.getOrDefault(ALL, Instant.MIN)))
+                .filter(ended -> ended.containsKey(token.id())
+                        || (token.expires().isBefore(horizon(ended))
+                                && !token.horizon().equals(horizon(ended))))
                 .isPresent();
     }
 
     /** Ends a token; on return the disk has it. */
     void add(Claims token) {
-        byUser.removeIf(row -> row.value().values().stream().allMatch(this::isOver));
-        byUser.update(token.subject(), present -> Optional.of(with(token, present.orElseGet(TreeMap::new))));
+        byUser.update(token.subject(), present -> {
+            Map<String, Instant> ended = present.orElseGet(TreeMap::new);
+            ended.put(token.id(), token.expires());
+            return Optional.of(shortened(ended));
+        });
+        byUser.rows().stream()
+                .filter(row -> !row.holds(shortened(row.value())))
+                .limit(SHORTENED_MAX)
+                .forEach(row -> byUser.update(row.id(), present -> present.map(this::shortened)));
     }
 
-    private Map<String, Instant> with(Claims token, Map<String, Instant> expiries) {
-        expiries.values().removeIf(this::isOver);
-        expiries.put(token.id(), token.expires());
-        if (expiries.size() > OF_ONE_USER_MAX) {
-            Instant last = Collections.max(expiries.values());
-            expiries.values().removeIf(expiry -> expiry.isBefore(last));
-            expiries.put(ALL, last);
+    /** Drops the records of users who are gone. A new user of the same name has another stamp. */
+    void keepOnlyOf(Predicate<String> isUser) {
+        byUser.removeIf(row -> !isUser.test(row.id()));
+    }
+
+    private Map<String, Instant> shortened(Map<String, Instant> ended) {
+        Map<String, Instant> kept = new TreeMap<>(ended);
+        kept.remove(HORIZON);
+        Instant now = clock.instant();
+        long alive = kept.values().stream().filter(now::isBefore).count();
+        Optional<Instant> newestDropped = kept.values().stream()
+                .sorted(Comparator.reverseOrder())
+                .skip(Math.clamp(alive, OF_ONE_USER_MIN, OF_ONE_USER_MAX))
+                .findFirst();
+        if (newestDropped.isEmpty()) {
+            return ended;
         }
-        return expiries;
-    }
-
-    private boolean isOver(Instant expiry) {
-        return !clock.instant().isBefore(expiry);
+        kept.values().removeIf(expiry -> !expiry.isAfter(newestDropped.get()));
+        // It always moves: a dropped token may have been issued while it stood.
+        kept.put(HORIZON, Comparators.max(newestDropped.get(), horizon(ended)).plusSeconds(1));
+        return kept;
     }
 }

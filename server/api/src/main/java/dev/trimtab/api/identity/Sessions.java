@@ -39,6 +39,7 @@ public final class Sessions implements CredentialVerifier {
      */
     public void logout(Bearer credentials) {
         if (tokens.isOurs(credentials.token())) {
+            tokens.keepLogoutsOnlyOf(user -> accounts.find(user).isPresent());
             tokens.end(credentials.token());
         }
     }

@@ -22,7 +22,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * Bearer tokens that this server issues at a login: JWTs signed with HS256 under a key in the store.
@@ -43,6 +45,7 @@ public final class Tokens {
     private static final String BEGINNING = head().toBase64URL() + ".";
 
     private static final String STAMP = "stamp";
+    private static final String HORIZON = "horizon";
 
     private final Settings settings;
     private final Clock clock;
@@ -85,8 +88,9 @@ public final class Tokens {
      *
      * @param id what tells it from all others
      * @param stamp state of the user when the token was issued, see {@link PasswordHash#stamp}
+     * @param horizon of the user when the token was issued, see {@link EndedTokens}
      */
-    record Claims(String id, String subject, String stamp, Instant expires) {}
+    record Claims(String id, String subject, String stamp, Instant expires, Instant horizon) {}
 
     private static JWSHeader head() {
         return new JWSHeader.Builder(ALGORITHM).type(TYPE).build();
@@ -98,6 +102,7 @@ public final class Tokens {
         this.clock = clock;
         this.keyedHash = Hashing.hmacSha256(
                 Hashing.hmacSha256(key).hashUnencodedChars("keyed hash").asBytes());
+
         try {
             this.signer = new MACSigner(key);
             this.verifier = new MACVerifier(key);
@@ -131,6 +136,7 @@ public final class Tokens {
                 .audience(settings.audience())
                 .subject(subject)
                 .claim(STAMP, stamp)
+                .claim(HORIZON, ended.horizon(subject).getEpochSecond())
                 .issueTime(Date.from(now))
                 .expirationTime(Date.from(expires))
                 .build();
@@ -171,6 +177,11 @@ public final class Tokens {
         ended.add(verify(token));
     }
 
+    /** Forgets the logouts of users who are gone. */
+    void keepLogoutsOnlyOf(Predicate<String> isUser) {
+        ended.keepOnlyOf(isUser);
+    }
+
     private void requireAlive(Claims claims) {
         if (!clock.instant().isBefore(claims.expires())) {
             throw refused("it has expired");
@@ -206,7 +217,8 @@ public final class Tokens {
         if (id == null || subject == null || stamp == null || expires == null) {
             throw refused("a claim is missing");
         }
-        return new Claims(id, subject, stamp, expires.toInstant());
+        long horizon = Objects.requireNonNullElse(claims.getLongClaim(HORIZON), 0L);
+        return new Claims(id, subject, stamp, expires.toInstant(), Instant.ofEpochSecond(horizon));
     }
 
     private static FailureException refused(String reason) {

@@ -15,9 +15,12 @@ import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.engine.failure.Failure;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,16 +109,66 @@ class TokensTest {
     }
 
     @Test
-    void endedTokensThatHaveExpiredAreForgotten() throws Exception {
-        tokens.end(tokens.issue("olga", "stamp").token());
-        clock.advance(Duration.ofHours(13));
+    void logoutStaysAfterTheClockWasAheadAndOtherTokensGoOn() {
+        String other = tokens.issue("olga", "stamp").token();
+        String ended = logInAndOut("olga");
 
-        tokens.end(tokens.issue("olga", "stamp").token());
+        clock.advance(Duration.ofDays(1));
+        logInAndOut("ivan");
+        logInAndOut("olga");
+        clock.advance(Duration.ofDays(-1));
 
-        assertThat(store.records(EndedTokens.KEYS))
-                .singleElement()
-                .satisfies(record -> assertThat(new String(record.value(), StandardCharsets.UTF_8))
-                        .hasLineCount(1));
+        assertThat(refusal(ended)).contains("logged out");
+        assertThat(tokens.verify(other).subject()).isEqualTo("olga");
+    }
+
+    @Test
+    void expiredLogoutsMakeRoomAndStillHoldWhenTheClockGoesBack() {
+        List<String> ended = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            ended.add(logInAndOut("olga"));
+            clock.advance(Duration.ofSeconds(1));
+        }
+
+        clock.advance(Duration.ofDays(1));
+        logInAndOut("ivan");
+        clock.advance(Duration.ofDays(-1));
+
+        assertThat(new String(
+                        store.find(EndedTokens.KEYS + "olga").orElseThrow().value(), StandardCharsets.UTF_8))
+                .hasLineCount(11);
+        assertThat(ended).allSatisfy(token -> assertThat(refusal(token)).contains("logged out"));
+    }
+
+    @Test
+    void logoutsUnderAWrongClockLockNobodyOutAndLaterOnesHold() {
+        clock.advance(Duration.ofDays(100));
+        IntStream.range(0, 101).forEach(_ -> logInAndOut("olga"));
+        clock.advance(Duration.ofDays(-100));
+
+        List<String> ended =
+                IntStream.range(0, 250).mapToObj(_ -> logInAndOut("olga")).toList();
+
+        assertThat(ended).allSatisfy(token -> assertThat(refusal(token)).contains("logged out"));
+        assertThat(tokens.verify(tokens.issue("olga", "stamp").token()).subject())
+                .isEqualTo("olga");
+    }
+
+    @Test
+    void logoutsOfAUserWhoIsGoneAreDropped() {
+        logInAndOut("olga");
+        String ended = logInAndOut("ivan");
+
+        tokens.keepLogoutsOnlyOf("ivan"::equals);
+
+        assertThat(store.records(EndedTokens.KEYS)).hasSize(1);
+        assertThat(refusal(ended)).contains("logged out");
+    }
+
+    private String logInAndOut(String user) {
+        String token = tokens.issue(user, "stamp").token();
+        tokens.end(token);
+        return token;
     }
 
     @Test
@@ -126,7 +179,7 @@ class TokensTest {
             Tokens.Claims claims = tokens.verify(issued.token());
             assertThat(claims)
                     .isEqualTo(new Tokens.Claims(
-                            claims.id(), "olga", "stamp", clock.instant().plus(Duration.ofHours(12))));
+                            claims.id(), "olga", "stamp", clock.instant().plus(Duration.ofHours(12)), Instant.EPOCH));
         }
         assertThat(issued.expires()).isEqualTo(clock.instant().plus(Duration.ofHours(12)));
         assertThat(issued.toString()).doesNotContain(issued.token());
