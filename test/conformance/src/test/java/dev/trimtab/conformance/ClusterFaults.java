@@ -33,6 +33,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         FULL_DISK,
         LOST_VOTE,
         LOST_DISK,
+        REPLACED_LEADER,
         ROLLING_RESTART
     }
 
@@ -44,7 +45,8 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             case KILL_FOLLOWER -> whileKilled(follower, () -> awaitSnapshots(leader));
             case TORN_LAST_ENTRY -> whileKilled(either, () -> faulty.tearLastEntry(either));
             case LOST_VOTE -> whileKilled(either, () -> faulty.loseVote(either));
-            case LOST_DISK -> whileKilled(either, () -> faulty.emptyDisk(either));
+            case LOST_DISK -> whileKilled(follower, () -> faulty.emptyDisk(follower));
+            case REPLACED_LEADER -> whileKilled(leader, () -> faulty.emptyDisk(leader));
             case KILL_ALL -> {
                 cluster.nodes().parallelStream()
                         .forEach(node -> cluster.process(node).kill());
@@ -79,20 +81,45 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
 
     /** A token that is revoked meanwhile is not accepted by the old leader, whenever that answers. */
     private void whileCutOff(int leader, Runnable cut, Runnable mend) throws Exception {
-        String token = faulty.untilAnswered(List.of(leader), clients -> clients.rest("POST", "/api/v1/login", "", ""))
-                .path("token")
-                .asText();
+        String token = login(leader);
         cut.run();
         load.awaitWritesAt(faulty.others(leader));
         try (var http = HttpClient.newHttpClient()) {
             int other = faulty.others(leader).getFirst();
-            await().atMost(SETTLED)
-                    .until(() ->
-                            send(http, other, "POST", "/api/v1/logout", token).get() == 204);
+            awaitStatus(http, other, "POST", "/api/v1/logout", token, 204);
             CompletableFuture<Integer> atOldLeader = send(http, leader, "GET", "/api/v1/me", token);
             mend.run();
             assertThat(atOldLeader.get()).isIn(401, 503);
         }
+    }
+
+    /** A logout stays although the leader has taken its token for expired. It is no round: a workflow that began to wait meanwhile would wait for a day. */
+    void putClockAhead(int leader) throws Exception {
+        try (var http = HttpClient.newHttpClient()) {
+            String ended = login(leader);
+            String other = login(leader);
+            awaitStatus(http, leader, "POST", "/api/v1/logout", ended, 204);
+            WrongClock.set(cluster.folder(leader), Duration.ofDays(1));
+            awaitStatus(http, leader, "GET", "/api/v1/me", other, 401);
+            awaitStatus(http, leader, "POST", "/api/v1/logout", login(leader), 204);
+            load.awaitWritesAt(cluster.nodes());
+
+            WrongClock.set(cluster.folder(leader), Duration.ZERO);
+            awaitStatus(http, leader, "GET", "/api/v1/me", other, 200);
+
+            assertThat(send(http, leader, "GET", "/api/v1/me", ended).get()).isEqualTo(401);
+        }
+    }
+
+    private String login(int node) {
+        return faulty.untilAnswered(List.of(node), clients -> clients.rest("POST", "/api/v1/login", "", ""))
+                .path("token")
+                .asText();
+    }
+
+    private void awaitStatus(HttpClient http, int node, String method, String path, String token, int status) {
+        await().atMost(SETTLED)
+                .until(() -> send(http, node, method, path, token).get() == status);
     }
 
     private CompletableFuture<Integer> send(HttpClient http, int node, String method, String path, String token) {

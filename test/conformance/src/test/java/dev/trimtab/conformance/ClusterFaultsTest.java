@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three processes under load, while one fault follows another. Afterwards every member has the same history, and it explains all that the clients saw.
+ * Then all nodes are lost, and the same holds of the cluster that is restored.
  *
  * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, and {@code -Dtrimtab.faults.minutes=M} ends it earlier. After a failure the nodes' output stays in the folder that is printed.
  */
@@ -59,8 +61,48 @@ class ClusterFaultsTest {
             RegisterClients load = runUnderLoad(faulty, core);
             assertThat(load.surprises()).as("seed " + SEED).isEmpty();
             assertInSync(faulty.cluster(), core);
-            assertLinearizable(load.history(), historyOfEveryMember(faulty));
+            List<JsonNode> history = historyOfEveryMember(faulty);
+            assertThat(history.getFirst().path("transaction").asLong())
+                    .as("the history has no gap")
+                    .isEqualTo(history.size());
+            assertLinearizable(load.history(), history);
+            assertAudited(faulty, history);
+
+            restoreAndGoOn(faulty, core);
         }
+    }
+
+    private void restoreAndGoOn(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
+        LocalCluster cluster = faulty.cluster();
+        String token;
+        try (var clients = new Clients(cluster.process(cluster.awaitReady()))) {
+            token = login(clients);
+        }
+        var restore = new ClusterRestore(faulty, folder, token);
+        ClusterRestore.Lost lost = restore.loseAllNodes();
+        var load = new RegisterClients(cluster, token);
+        try (load) {
+            replaceDeviceGroup(faulty, round++);
+
+            load.awaitWritesAt(cluster.nodes());
+        }
+        assertThat(load.surprises()).isEmpty();
+        assertInSync(cluster, core);
+        restore.assertIsGone(lost);
+        List<JsonNode> history = historyOfEveryMember(faulty);
+        assertLinearizable(load.history(), history);
+        assertAudited(faulty, history);
+    }
+
+    private static void assertAudited(FaultyCluster faulty, List<JsonNode> history) {
+        await("every transaction has an event").atMost(SETTLED).untilAsserted(() -> {
+            Set<Long> without = history.stream()
+                    .map(one -> one.path("transaction").asLong())
+                    .collect(Collectors.toCollection(TreeSet::new));
+            all(faulty, 1, "/api/v1/audit?outcome=done&limit=1000", "events")
+                    .forEach(event -> without.remove(event.path("transaction").asLong()));
+            assertThat(without).isEmpty();
+        });
     }
 
     private RegisterClients runUnderLoad(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
@@ -70,10 +112,12 @@ class ClusterFaultsTest {
             try (var workflows = new CountingWorkflows(clients, 2)) {
                 var load = new RegisterClients(cluster, login(clients));
                 try (load) {
-                    runRounds(new ClusterFaults(faulty, cluster, load, random));
-                }
-                try (var afterwards = new Clients(cluster.process(cluster.awaitReady()))) {
-                    workflows.check(afterwards);
+                    var faults = new ClusterFaults(faulty, cluster, load, random);
+                    runRounds(faults);
+                    try (var afterwards = new Clients(cluster.process(cluster.awaitReady()))) {
+                        workflows.check(afterwards);
+                    }
+                    faults.putClockAhead(cluster.awaitReady());
                 }
                 return load;
             }
@@ -165,9 +209,7 @@ class ClusterFaultsTest {
             });
         }
         List<JsonNode> first = histories.getFirst();
-        assertThat(first.getFirst().path("transaction").asLong())
-                .as("the history has no gap")
-                .isEqualTo(first.size());
+
         histories.forEach(other -> assertThat(other.equals(first))
                 .as("the members have one history")
                 .isTrue());
@@ -175,17 +217,22 @@ class ClusterFaultsTest {
         return first;
     }
 
-    private List<JsonNode> history(FaultyCluster faulty, int node) {
+    private static List<JsonNode> history(FaultyCluster faulty, int node) {
+        List<JsonNode> all = all(faulty, node, "/api/v1/transactions?limit=500", "transactions");
+        // What the backend answered is noted later, and is no part of the transaction.
+        all.forEach(one ->
+                one.path("targets").forEach(target -> ((ObjectNode) target).retain("name", "target", "revision")));
+        return all;
+    }
+
+    /** The entries of all pages. */
+    private static List<JsonNode> all(FaultyCluster faulty, int node, String firstPage, String member) {
         List<JsonNode> all = new ArrayList<>();
         String before = "";
         do {
-            String path = "/api/v1/transactions?limit=500" + before;
+            String path = firstPage + before;
             JsonNode page = faulty.untilAnswered(List.of(node), clients -> clients.rest("GET", path, "", ""));
-            page.path("transactions").forEach(one -> {
-                // What the backend answered is noted later, and is no part of the transaction.
-                one.path("targets").forEach(target -> ((ObjectNode) target).retain("name", "target", "revision"));
-                all.add(one);
-            });
+            page.path(member).forEach(all::add);
             before = page.has("next") ? "&before=" + page.path("next").asText() : "";
         } while (!before.isEmpty());
         return all;

@@ -19,13 +19,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Three nodes, with a network between them that can be cut and disks that can be filled.
+ * Three nodes, with a network between them that can be cut, disks that can be filled, and clocks that can be put ahead.
  *
  * <p>Each node has a hosts file of its own, which leads to the others through relays on loopback addresses. Where the system allows it, each has
  * a small disk in a mount namespace.
@@ -40,12 +41,15 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
     /** Each keeps the mount namespace of one node alive. */
     private final Map<Integer, Process> disks = new HashMap<>();
 
+    private final Map<Integer, String> clockOptions = new HashMap<>();
+
     FaultyCluster(Path folder) throws IOException {
         cluster = new LocalCluster(folder, NODES, this);
         for (int from : cluster.nodes()) {
             Files.createDirectories(cluster.folder(from).resolve("data"));
             connect(from);
             mountDisk(from);
+            clockOptions.put(from, WrongClock.option(cluster.folder(from)));
         }
     }
 
@@ -90,6 +94,7 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
         List<String> command = new ArrayList<>(
                 Program.jar("server/app/target/trimtab-server.jar").command());
         command.add(1, "-Djdk.net.hosts.file=" + cluster.folder(node).resolve("hosts"));
+        command.add(1, Objects.requireNonNull(clockOptions.get(node)));
         if (disks.containsKey(node)) {
             command.addAll(
                     0,

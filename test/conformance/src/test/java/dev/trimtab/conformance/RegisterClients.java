@@ -38,12 +38,15 @@ final class RegisterClients implements AutoCloseable {
     private static final String LEAF = "/traffic-class[traffic-class-id=register]/description";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    /** Also the clients of a later load write values of their own. */
+    private static final AtomicLong values = new AtomicLong();
+
     private final RegisterHistory history = new RegisterHistory();
     private final HttpClient http = HttpClient.newHttpClient();
     private final LocalCluster cluster;
     private final String token;
     private final List<Thread> threads = new ArrayList<>();
-    private final AtomicLong values = new AtomicLong();
+
     private final Map<Integer, AtomicLong> acknowledged = new ConcurrentHashMap<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
     private volatile boolean isOver;
@@ -99,7 +102,8 @@ final class RegisterClients implements AutoCloseable {
 
     private void expectOutage(StatusRuntimeException e) {
         if (!List.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.CANCELLED)
-                .contains(e.getStatus().getCode())) {
+                        .contains(e.getStatus().getCode())
+                || String.valueOf(e.getMessage()).contains("look for transaction")) {
             surprises.add(e.toString());
         }
     }
@@ -148,10 +152,16 @@ final class RegisterClients implements AutoCloseable {
                         Kind.ACKNOWLEDGED,
                         JSON.readTree(answer.body()).path("transaction").asLong());
             }
-            if (answer.statusCode() != 503 && answer.statusCode() != 504) {
+            // The token has expired while the leader's clock is ahead. Nobody knows the number of a transaction whose
+            // outcome is not known.
+            boolean isRefused = answer.statusCode() == 503
+                    || (answer.statusCode() == 401 && answer.body().contains("it has expired"));
+            if (!isRefused
+                    && (answer.statusCode() != 504
+                            || JSON.readTree(answer.body()).has("transaction"))) {
                 surprises.add(answer.statusCode() + " " + answer.body());
             }
-            return new Outcome(answer.statusCode() == 503 ? Kind.REFUSED : Kind.UNKNOWN, 0);
+            return new Outcome(isRefused ? Kind.REFUSED : Kind.UNKNOWN, 0);
         } catch (IOException | InterruptedException _) {
             return new Outcome(Kind.UNKNOWN, 0);
         }
