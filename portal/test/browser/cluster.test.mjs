@@ -58,7 +58,7 @@ describe('a cluster', () => {
     assert.match(await page.getByRole('row', { name: /node-1/ }).innerText(), /unreachable/);
     assert.deepEqual(await findings(page, width => nodes[1].picture(page, `nodes ${width}`)), []);
     await page.getByRole('link', { name: 'Audit' }).click();
-    await page.getByText(/The events of node-1-\w+ are missing/).waitFor();
+    await page.getByText(/The newest events of node-1-\w+ may be missing/).waitFor();
     await page.context().close();
   });
 });

@@ -39,14 +39,17 @@ export class ComparePage {
     params: () => ({ target: this.target(), path: this.path(), limit: REVISIONS_MAX }),
     loader: async ({ params, abortSignal }) => {
       const { transactions } = await this.transactions.list(params, abortSignal);
-      return transactions.map(change => ({ ...change, revision: change.targets.find(({ target }) => target === params.target)!.revision }));
+      return transactions.map(change => {
+        const part = change.targets.find(({ target }) => target === params.target)!;
+        return { ...change, revision: part.revision, previous: part['previous-revision'] ?? part.revision - 1 };
+      });
     },
   });
   /** Without a choice, what the last change did. */
   protected readonly sides = computed(() => {
     if (!this.revisions.hasValue()) return undefined;
-    const newest = this.revisions.value()[0]?.revision ?? 1;
-    return { from: Number(this.from()) || Math.max(1, newest - 1), to: Number(this.to()) || undefined };
+    const newest = this.revisions.value()[0];
+    return { from: Number(this.from()) || newest?.previous || newest?.revision || 1, to: Number(this.to()) || undefined };
   });
   protected readonly options = computed(() => {
     const known = this.revisions.hasValue() ? this.revisions.value() : [];

@@ -75,6 +75,16 @@ class ApplyTest {
     }
 
     @Test
+    void firstChangeAfterARestoreExpectsTheRevisionBeforeTheJump() throws IOException {
+        server.answer(PLAN, 200, """
+                {"changed": true, "targets": [{"target": "acme", "revision": 3153600000000, "previous-revision": 4, "edits": []}]}""");
+
+        apply(place.withInput("y\n"), "one.yaml");
+
+        assertThat(server.last().body()).contains("\"revisions\":{\"acme\":4}");
+    }
+
+    @Test
     void allFilesAreOneTransactionOnWhatThePlanWasMadeFor() throws IOException {
         CommandRun run = apply(place.withInput("y\n"), "one.yaml", "two.json");
 

@@ -78,9 +78,16 @@ class FailuresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"400, 1", "403, 1", "404, 1", "409, 1", "500, 1", "503, 3", "504, 3"})
+    @CsvSource({"400, 1", "403, 1", "404, 1", "409, 1", "500, 1", "503, 3"})
     void exitCodeTellsARefusalFromNoVerdict(int status, int code) throws IOException {
         assertThat(answered(status, "{\"detail\": \"why\"}")).isEqualTo(new CommandRun(code, "", "trimtab: why\n"));
+    }
+
+    @Test
+    void whoGetsNoOutcomeIsToldHowToAsk() throws IOException {
+        assertThat(answered(504, "{\"detail\": \"why\"}"))
+                .isEqualTo(new CommandRun(
+                        3, "", "trimtab: why\nsee whether it was committed: trimtab transactions --by USER\n"));
     }
 
     @Test

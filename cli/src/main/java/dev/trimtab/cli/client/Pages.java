@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads a list that the server gives in pages, the newest first. */
 public final class Pages {
@@ -46,6 +48,7 @@ public final class Pages {
     public ObjectNode newest(int limit, Map<String, String> filters, String before, int shortPagesMax) {
         ObjectNode all = Json.object();
         ArrayNode entries = all.putArray(member);
+        Set<JsonNode> gaps = new HashSet<>();
         JsonNode page;
         String next = before;
         int shortPages = 0;
@@ -54,6 +57,11 @@ public final class Pages {
             page = api.send(request(wanted, filters, next)).body();
             page.path(member).forEach(entries::add);
             shortPages += page.path(member).size() < wanted ? 1 : 0;
+            for (JsonNode gap : page.path("missing")) {
+                if (gaps.add(gap)) {
+                    all.withArray("missing").add(gap);
+                }
+            }
             next = page.path("next").asText();
         } while (!next.isEmpty() && entries.size() < limit && shortPages < shortPagesMax);
         page.properties().forEach(property -> all.putIfAbsent(property.getKey(), property.getValue()));

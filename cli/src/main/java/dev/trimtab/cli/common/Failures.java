@@ -11,6 +11,7 @@ import dev.trimtab.client.Problem.Violation;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -77,6 +78,9 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
                 && problem.unauthenticated()
                 && !command.getCommandName().equals(LOGIN)) {
             command.getErr().println("log in: trimtab login --user NAME");
+        }
+        if (form == Form.table && problem.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+            command.getErr().println("see whether it was committed: trimtab transactions --by USER");
         }
         return problem.undecided() ? ExitCode.NO_VERDICT : ExitCode.REFUSED;
     }

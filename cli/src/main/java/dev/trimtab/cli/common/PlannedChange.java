@@ -77,7 +77,9 @@ public final class PlannedChange {
         ObjectNode revisions = based.withObject("/revisions");
         for (JsonNode target : plan.path("targets")) {
             revisions.put(
-                    target.path("target").asText(), target.path("revision").asLong() - 1);
+                    target.path("target").asText(),
+                    target.path("previous-revision")
+                            .asLong(target.path("revision").asLong() - 1));
         }
         return based;
     }

@@ -70,8 +70,12 @@ public final class AuditCommand implements Callable<Integer> {
                     "user", user, "action", action, "outcome", outcome, "text", text, "since", since, "until", until);
             JsonNode list = new Pages(api, "/api/v1/audit", "events").newest(limit, filters);
             list.path("unreachable")
-                    .forEach(node ->
-                            terminal.warn("the events of node " + Plain.of(node) + " are missing: it does not answer"));
+                    .forEach(node -> terminal.warn(
+                            "node " + Plain.of(node) + " does not answer: its newest events may be missing"));
+            list.path("missing")
+                    .forEach(gap -> terminal.warn("events from " + Plain.time(gap.path("since")) + " to "
+                            + Plain.time(gap.path("until")) + " may be missing"
+                            + (gap.path("node").asText().isEmpty() ? "" : ", of node " + Plain.of(gap.path("node")))));
             output.print(list, () -> table(list));
             return ExitCode.OK;
         }

@@ -1,7 +1,7 @@
 package dev.trimtab.model;
 
 /**
- * Number of a target's intended configuration; goes up by one with each transaction that changes it.
+ * Number of a target's intended configuration; goes up by one with each transaction that changes it, and jumps after a restore.
  *
  * @param value 0 for a target that was never configured
  */

@@ -1,5 +1,7 @@
 package dev.trimtab.app;
 
+import dev.trimtab.api.audit.AuditCopier;
+import dev.trimtab.api.cluster.AuditNodes;
 import dev.trimtab.api.cluster.ClusterView;
 import dev.trimtab.api.cluster.LocalNode;
 import dev.trimtab.api.cluster.NodeClient;
@@ -18,10 +20,10 @@ import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
-import dev.trimtab.store.raft.RaftMember;
 import dev.trimtab.store.raft.RaftSettings;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -38,6 +40,7 @@ final class ClusterNode {
     private final Instruments instruments;
     private final LocalNode node;
     private final ClusterView view;
+    private final AuditCopier auditCopier;
     private final GnmiFront gnmi;
     private final RestFront rest;
 
@@ -57,13 +60,16 @@ final class ClusterNode {
                 .withTimeouts(Server.START_MAX, config.limits().commitTimeout());
         LocalNode local = parts.keep(new LocalNode(cluster, tls, store));
         this.node = local;
-        var routing = new Routing(
-                config.limits().commitTimeout(),
-                () -> local.member().map(RaftMember::lastTransaction).orElse(0L));
+        var routing = new Routing(config.limits().commitTimeout());
         var roles = new Roles(config, node, routing, this::lead);
         NodeClient client =
                 parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
         this.view = new ClusterView(node, roles, routing, client);
+        this.auditCopier = new AuditCopier(
+                config.data().resolve("audit"),
+                config.audit(),
+                new AuditNodes(view, routing, client),
+                Clock.systemUTC());
         var commands = new NodeCommands(
                 node, roles, routing, view, client, config.data().resolve("audit"));
         try {
@@ -80,6 +86,7 @@ final class ClusterNode {
         parts.keep(roles::startNoMore);
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-tls", TLS_POLL, tls::reload)));
         commands.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
+        auditCopier.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
         if (view.self().role() == Role.WAITING) {
             say.accept("node " + cluster.address() + " is in no cluster yet: it waits for 'trimtab cluster init' or "
                     + (cluster.join().isEmpty() ? "'trimtab cluster join'" : "for a cluster at cluster-join"));
@@ -87,7 +94,7 @@ final class ClusterNode {
     }
 
     private void lead(Standby standby, String member, CloseStack parts) throws IOException {
-        standby.audit().searchAllNodesWith(view::searchAudit);
+        standby.audit().shareThrough(auditCopier);
         Services services = parts.keep(
                 new Services(config, standby, new Services.Host(member, memory, view::status, instruments, say)));
         parts.keep(gnmi.serve(services.platform()));

@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.api.audit.AuditBackup;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.feature.Features;
@@ -79,7 +80,7 @@ final class Services implements AutoCloseable {
         this.targets = standby.loading().targets();
         this.report = new ModelReport(standby.loading().models(), targets, clock);
         try {
-            standby.lead();
+            standby.lead(node.name());
             RaftConfigStore store = standby.store();
             var host = parts.keep(new AdapterHost(
                     adapters,
@@ -151,7 +152,11 @@ final class Services implements AutoCloseable {
                 standby.transactions(),
                 southbound,
                 adapters.builtIn(),
-                new Backups(authorizer, targets, store.key(), List.of(store, standby.checkpoints())),
+                new Backups(
+                        authorizer,
+                        targets,
+                        store.key(),
+                        List.of(store, standby.checkpoints(), new AuditBackup(standby.audit(), store.key()))),
                 Identities.of(
                         store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, standby.audit(), clock),
                 oidc.map(OpenIdConnect::signIns),

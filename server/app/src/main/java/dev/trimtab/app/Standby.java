@@ -1,6 +1,7 @@
 package dev.trimtab.app;
 
 import dev.trimtab.api.instruments.LogLevels;
+import dev.trimtab.api.audit.AuditBackup;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.audit.OwnTerms;
 import dev.trimtab.app.start.ServerConfig;
@@ -68,6 +69,7 @@ final class Standby implements AutoCloseable {
         try {
             Models models = loading.models();
             Authorizer authorizer = loading.authorizer();
+            AuditBackup.unpack(data.resolve("audit"), store.key());
             this.audit = parts.keep(AuditLog.open(data.resolve("audit"), config.audit(), authorizer, clock));
             this.terms = config.cluster().isPresent() ? OwnTerms.in(data.resolve("audit")) : OwnTerms.ALL;
             audit.follow(store, terms);
@@ -114,8 +116,10 @@ final class Standby implements AutoCloseable {
     }
 
     /** Begins to take commands, when the configurations have all of the log. For the leader, once. */
-    void lead() throws IOException {
-        terms.add(transactions.lead());
+    void lead(String node) throws IOException {
+        long term = transactions.lead();
+        terms.add(term);
+        audit.lead(node, term);
     }
 
     /** Whether it knows all that the backends were sent. If not, a new one does, as far as the history goes back. */

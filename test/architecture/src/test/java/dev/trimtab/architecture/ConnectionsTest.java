@@ -67,7 +67,7 @@ class ConnectionsTest {
             .that()
             .doNotBelongToAnyOf(Backoff.class)
             .should()
-            .haveNameMatching(".*(Backoff|BackOff|RetryPolicy)")
+            .haveNameMatching(".*(Backoff|RetryPolicy)") // a loop's BackOff is no retry
             .orShould()
             .dependOnClassesThat()
             .haveNameMatching("dev\\.failsafe\\.RetryPolicy.*");

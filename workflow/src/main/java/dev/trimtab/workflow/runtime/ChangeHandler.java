@@ -67,7 +67,7 @@ public final class ChangeHandler implements LogConsumer.Handler {
             Instance instance = kept.instance();
             State.Pending pending = instance.state().pending();
             if (pending != null && pending.effect() instanceof Effect.News wanted) {
-                boolean isNew = instance.heard() > position - REDELIVERED;
+                boolean isNew = parts.store().indexes().count(instance.heard(), position) < REDELIVERED;
                 runner.listeners().add(instance.id(), wanted.places(), isNew ? instance.heard() : position);
             }
         }

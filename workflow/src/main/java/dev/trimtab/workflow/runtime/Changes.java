@@ -117,7 +117,7 @@ final class Changes {
             if (patterns.isEmpty()) {
                 return objects;
             }
-            VisibleTarget before = seen(question.reader(), backlog.at(present, revision - 1));
+            VisibleTarget before = seen(question.reader(), backlog.at(present, backlog.previous(target, revision)));
             VisibleTarget after = seen(question.reader(), backlog.at(present, revision));
             for (Path pattern : patterns) {
                 values(before, pattern)

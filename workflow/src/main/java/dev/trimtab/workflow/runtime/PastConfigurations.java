@@ -3,6 +3,7 @@ package dev.trimtab.workflow.runtime;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.Visibility;
@@ -45,13 +46,18 @@ final class PastConfigurations {
                 return;
             }
             long revision = change.revision().value();
-            known.headMap(revision - 1).clear();
-            VisibleTarget before = known.get(revision - 1);
+            long previous = previous(target, revision);
+            known.headMap(previous).clear();
+            VisibleTarget before = known.get(previous);
             if (before != null) {
                 past.after(before, transaction)
-                        .ifPresentOrElse(after -> known.put(revision, after), () -> known.remove(revision - 1));
+                        .ifPresentOrElse(after -> known.put(revision, after), () -> known.remove(previous));
             }
         });
+    }
+
+    long previous(TargetId target, long revision) {
+        return past.revisions(target).previous(revision);
     }
 
     /** A target as it was at a revision that is not after the present one. */
@@ -59,8 +65,9 @@ final class PastConfigurations {
         var known = stops.computeIfAbsent(present.view().snapshot().target(), _ -> new TreeMap<>());
         var nearest = known.ceilingEntry(revision);
         VisibleTarget reached = nearest == null ? present : nearest.getValue();
+        Numbering revisions = past.revisions(present.view().snapshot().target());
         for (long at = reached.revision().value(); at > revision; ) {
-            at = Math.max((at + revision) / 2, at - STEP_MAX);
+            at = revisions.plus(at, -Math.clamp((revisions.count(revision, at) + 1) / 2, 1, STEP_MAX));
             reached = past.before(reached, new Revision(at));
             known.put(at, reached);
         }

@@ -1,18 +1,12 @@
 package dev.trimtab.api.cluster;
 
-import dev.trimtab.api.audit.AuditFilter;
-import dev.trimtab.api.audit.AuditLog;
-import dev.trimtab.api.audit.AuditMerge;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.cluster.status.NodeStatus;
-import dev.trimtab.core.audit.AuditQuery;
 import dev.trimtab.store.node.NodeAddress;
-import java.time.Duration;
 import java.util.List;
 
-/** Asks the members how they are, and for their audit events. It needs no leader. Thread-safe. */
+/** Asks the members how they are. It needs no leader. Thread-safe. */
 public final class ClusterView {
-    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
 
     private final LocalNode node;
     private final NodeServices services;
@@ -54,20 +48,5 @@ public final class ClusterView {
         } catch (ClusterException e) {
             return ClusterStatus.Node.unreachable(member, String.valueOf(e.getMessage()));
         }
-    }
-
-    /** The newest events of all members together, each with the name of its node. */
-    public AuditLog.Page searchAudit(AuditQuery query) {
-        var command = new NodeCommand.SearchAudit(AuditFilter.of(query));
-        List<NodeStatus.Member> members = self().members();
-        return AuditMerge.of(query.limit(), NodeClient.askAll(members, member -> {
-            try {
-                var address = NodeAddress.parse(member.address());
-                return client.send(address, command, AuditFilter.Found.class, SEARCH_TIMEOUT)
-                        .of(member.name());
-            } catch (ClusterException _) {
-                return AuditMerge.Part.unreachable(member.name());
-            }
-        }));
     }
 }

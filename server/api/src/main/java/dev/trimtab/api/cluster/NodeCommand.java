@@ -3,6 +3,7 @@ package dev.trimtab.api.cluster;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.trimtab.api.audit.AuditFilter;
+import dev.trimtab.api.audit.AuditOffer;
 import java.util.List;
 
 /**
@@ -18,6 +19,8 @@ import java.util.List;
     @JsonSubTypes.Type(value = NodeCommand.Join.class, name = "join"),
     @JsonSubTypes.Type(value = NodeCommand.Recover.class, name = "recover"),
     @JsonSubTypes.Type(value = NodeCommand.SearchAudit.class, name = "search-audit"),
+    @JsonSubTypes.Type(value = NodeCommand.OfferAudit.class, name = "offer-audit"),
+    @JsonSubTypes.Type(value = NodeCommand.ReadAudit.class, name = "read-audit"),
     @JsonSubTypes.Type(value = NodeCommand.Admit.class, name = "admit"),
     @JsonSubTypes.Type(value = NodeCommand.Add.class, name = "add"),
     @JsonSubTypes.Type(value = NodeCommand.Remove.class, name = "remove"),
@@ -42,6 +45,12 @@ public sealed interface NodeCommand {
 
     /** Answered with {@link AuditFilter.Found}: this node's events, by their time. */
     record SearchAudit(AuditFilter filter) implements NodeCommand {}
+
+    /** Answered with an {@link AuditOffer}, if this node is that member. */
+    record OfferAudit(String member, boolean recent) implements NodeCommand {}
+
+    /** Answered with an {@link AuditOffer.Piece}. */
+    record ReadAudit(AuditOffer.Place place) implements NodeCommand {}
 
     /** What only the leader does. Another member passes it on. */
     sealed interface ForLeader extends NodeCommand {}

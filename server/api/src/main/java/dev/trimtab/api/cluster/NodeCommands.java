@@ -111,6 +111,8 @@ public final class NodeCommands extends Handler.Abstract {
             case NodeCommand.Join(String through) -> joining.join(NodeAddress.parse(through));
             case NodeCommand.Recover _ -> joining.recover();
             case NodeCommand.SearchAudit(AuditFilter filter) -> filter.search(auditFolder);
+            case NodeCommand.OfferAudit offer -> AuditNodes.offer(offer, view.self(), auditFolder);
+            case NodeCommand.ReadAudit(var place) -> place.read(auditFolder);
             case NodeCommand.ForLeader forLeader -> atLeader(forLeader, isRelayed);
         };
     }

@@ -6,12 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /** Where this node's requests go now: to its own services, to the leader, or nowhere yet. Thread-safe. */
 public final class Routing {
     private final Duration waitMax;
-    private final LongSupplier lastTransaction;
+
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Route route = new None();
     private volatile boolean isReady;
@@ -28,9 +27,8 @@ public final class Routing {
     public record None() implements Route {}
 
     /** A request waits for a leader at most {@code waitMax}. */
-    public Routing(Duration waitMax, LongSupplier lastTransaction) {
+    public Routing(Duration waitMax) {
         this.waitMax = waitMax;
-        this.lastTransaction = lastTransaction;
     }
 
     public Route current() {
@@ -92,6 +90,6 @@ public final class Routing {
 
     /** Of a change that the leader may have got, and has not answered. */
     public Failure noAnswer() {
-        return new Failure.OutcomeUnknown(Long.toString(lastTransaction.getAsLong() + 1));
+        return new Failure.OutcomeUnknown();
     }
 }

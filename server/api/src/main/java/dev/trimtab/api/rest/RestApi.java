@@ -44,7 +44,7 @@ public final class RestApi {
         this.settings = settings;
         this.routes = routes;
         this.session = session;
-        this.json = new TransactionJson(platform.backends());
+        this.json = new TransactionJson(platform.backends(), platform.past());
         this.changes = new Changes(platform, json);
         this.configurations = new Configurations(platform);
         this.pages = new ListPages(new ListService(platform.reads()));

@@ -1962,7 +1962,18 @@ paths:
                 properties:
                   events: {type: array, items: {$ref: '#/components/schemas/AuditEvent'}}
                   next: {type: integer, format: int64, description: The `before` of the next page; left out on the last.}
-                  unreachable: {type: array, items: {type: string}, description: 'The nodes of a cluster that do not answer, and whose events are missing.'}
+                  unreachable: {type: array, items: {type: string}, description: 'The nodes of a cluster that do not answer. Their events are found as far as they were copied.'}
+                  missing:
+                    type: array
+                    description: The times of which events are gone or may be, at most 100, the newest first.
+                    items:
+                      title: AuditGap
+                      type: object
+                      required: [node, since, until]
+                      properties:
+                        node: {type: string, description: The node that had written them; empty if that is not known.}
+                        since: {type: string, format: date-time}
+                        until: {type: string, format: date-time}
         '403': {$ref: '#/components/responses/Denied'}
   /api/v1/backup:
     get:
@@ -2867,7 +2878,7 @@ components:
         model: {type: string}
         version: {type: string, description: Version of the model.}
         url: {type: string, format: uri-reference, description: Where its data is.}
-        revision: {type: integer, format: int64, description: Goes up by one with each change.}
+        revision: {type: integer, format: int64, description: 'Goes up by one with each change, and jumps after a restore.'}
         transaction: {type: integer, format: int64, description: The newest one that changed it; left out when there is none.}
         time: {type: string, format: date-time, description: When that was.}
         description: {type: string, description: 'Only where one target is read, as the next one.'}
@@ -3423,6 +3434,7 @@ components:
         model: {type: string}
         version: {type: string}
         revision: {type: integer, format: int64, description: The revision that the target came to.}
+        previous-revision: {type: integer, format: int64, description: 'The one before it, if a restore lies between them; otherwise that is one less.'}
         status: {type: string, enum: [applied, refused, superseded, pending, unreachable], description: What became of it at the backend; left out where there is none. Of several backends the worst.}
         backends: {type: array, description: 'How it stands at each backend, where the target has more than its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
         reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}

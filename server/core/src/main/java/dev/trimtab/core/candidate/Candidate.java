@@ -75,8 +75,7 @@ public record Candidate(
         }
 
         public TargetChange change() {
-            return new TargetChange(
-                    tree().served().model().id(), base().revision().next(), edits, migrated);
+            return new TargetChange(tree().served().model().id(), ground.nextRevision(), edits, migrated);
         }
 
         /** The configuration that it builds on, without the transaction and time of that. */
@@ -86,7 +85,7 @@ public record Candidate(
 
         /** The configuration that it leads to, likewise. */
         public TargetSnapshot after() {
-            return snapshot(base().revision().next(), TreeEdits.after(modification));
+            return snapshot(ground.nextRevision(), TreeEdits.after(modification));
         }
 
         private TargetSnapshot snapshot(Revision revision, DataTreeSnapshot data) {

@@ -2,9 +2,12 @@ package dev.trimtab.core.candidate;
 
 import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.Jumps;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.UUID;
@@ -32,12 +35,14 @@ public final class WorkingTree {
 
     private final TargetId target;
     private final ServedModel served;
+    private final Numbering revisions;
     private volatile BaseSnapshot committed;
     private volatile BaseSnapshot top;
 
     /** An empty tree. */
-    public WorkingTree(TargetId target, ServedModel served, Base base) {
+    public WorkingTree(TargetId target, ServedModel served, Base base, Jumps jumps) {
         this.target = target;
+        this.revisions = jumps.revisions(target);
         this.served = served;
         this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0);
         this.top = committed;
@@ -46,6 +51,7 @@ public final class WorkingTree {
     /** The committed state of {@code other}, for who builds on it without committing. */
     private WorkingTree(WorkingTree other) {
         this.target = other.target;
+        this.revisions = other.revisions;
         this.served = other.served;
         this.committed = other.committed;
         this.top = committed;
@@ -83,6 +89,11 @@ public final class WorkingTree {
 
         public Base base() {
             return base;
+        }
+
+        /** The revision that a change of it leads to. */
+        public Revision nextRevision() {
+            return revisions.next(base.revision());
         }
 
         /** The whole configuration; null while it is empty. */
@@ -206,8 +217,8 @@ public final class WorkingTree {
         return snapshot(transaction, time);
     }
 
-    private static Base next(Base base, UUID append) {
-        return new Base(base.revision().next(), append);
+    private Base next(Base base, UUID append) {
+        return new Base(revisions.next(base.revision()), append);
     }
 
     /** The committed state. */

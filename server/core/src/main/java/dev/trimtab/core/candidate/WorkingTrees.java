@@ -1,6 +1,7 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.store.Base;
+import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
@@ -25,7 +26,12 @@ public final class WorkingTrees {
     private final Map<TargetId, ModelDescription> loading = new ConcurrentHashMap<>();
 
     private final AtomicLong appends = new AtomicLong();
+    private final Jumps jumps;
     private volatile long term;
+
+    public WorkingTrees(Jumps jumps) {
+        this.jumps = jumps;
+    }
 
     public Optional<WorkingTree> find(TargetId target) {
         return Optional.ofNullable(trees.get(target));
@@ -75,12 +81,12 @@ public final class WorkingTrees {
 
     /** An empty tree that is not among these yet, and comes after what is stacked. */
     WorkingTree fresh(TargetId target, ServedModel served) {
-        return new WorkingTree(target, served, base(target, WorkingTree::ground));
+        return new WorkingTree(target, served, base(target, WorkingTree::ground), jumps);
     }
 
     /** The same for who follows the log: it comes after what is committed. */
     public WorkingTree freshCommitted(TargetId target, ServedModel served) {
-        return new WorkingTree(target, served, committed(target));
+        return new WorkingTree(target, served, committed(target), jumps);
     }
 
     /** Whether all these targets are committed as {@code bases} has them. */
@@ -102,7 +108,7 @@ public final class WorkingTrees {
 
     /** The committed trees of now, for who builds on them without committing. */
     WorkingTrees frozen() {
-        var frozen = new WorkingTrees();
+        var frozen = new WorkingTrees(jumps);
         frozen.loading.putAll(loading);
         trees.forEach((target, tree) -> frozen.trees.put(target, tree.frozen()));
         frozen.removed.putAll(removed);

@@ -147,7 +147,7 @@ public final class History {
 
     /** Empty while nothing is deleted. */
     private Optional<Oldest> oldest() {
-        return store.firstIndex() == 1
+        return store.lastDeleted() == 0
                 ? Optional.empty()
                 : store.read(1, 1).stream().findFirst().map(first -> new Oldest(first.index(), time(first)));
     }
@@ -216,7 +216,7 @@ public final class History {
                     WorkingMemory.current().need((WorkingMemory.COPIES + 2L) * committed.payload().length);
                     return TransactionCodec.decode(committed);
                 })
-                .orElseThrow(() -> (index >= 1 && index < store.firstIndex() ? deleted(index, store) : notFound(index))
+                .orElseThrow(() -> missing(index, store)
                         .asException());
     }
 
@@ -225,7 +225,14 @@ public final class History {
         return new Failure.NotFound("transaction " + index + " does not exist");
     }
 
-    private static Failure deleted(long index, ConfigStore store) {
+    private static Failure missing(long index, ConfigStore store) {
+        if (store.indexes().isSkipped(index)) {
+            return new Failure.NotFound(
+                    "transaction " + index + " is not in this history: a restore has skipped its number");
+        }
+        if (index < 1 || index >= store.firstIndex()) {
+            return notFound(index);
+        }
         return new Failure.NotFound("transaction " + index + " is no longer kept: the history begins with transaction "
                 + store.firstIndex());
     }

@@ -3,6 +3,7 @@ package dev.trimtab.core.history;
 import com.google.common.collect.AbstractIterator;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Numbering;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -64,8 +65,10 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
     private List<CommittedTransaction> all() {
         Deque<CommittedTransaction> downwards = new ArrayDeque<>();
         long bytes = 0;
-        for (long next = Math.max(1, below - ofAllAtOnce); next < below; ) {
-            for (CommittedTransaction one : store.read(next, Math.toIntExact(below - next))) {
+        Numbering indexes = store.indexes();
+ long last = indexes.previous(below);
+ for (long next = indexes.plus(last, -ofAllAtOnce) + 1; next <= last; ) {
+            for (CommittedTransaction one : store.read(next, Math.toIntExact(indexes.count(next - 1, last)))) {
                 next = one.index() + 1;
                 if (one.index() < below) { // otherwise what was wanted is deleted
                     downwards.addFirst(one);

@@ -123,8 +123,7 @@ final class CommitLocks implements AdmissionCheck {
         TargetId anchor =
                 wanted.stream().filter(write.parts()::containsKey).findFirst().orElseGet(wanted::first);
         Candidate.Part part = write.parts().get(anchor);
-        long revision =
-                part == null ? 0 : part.ground().base().revision().next().value();
+        long revision = part == null ? 0 : part.ground().nextRevision().value();
         String author = write.command().principal().subject();
         Instant deadline = write.time().plus(confirmation.within());
         return new CommitRecord(confirmation.id(), author, write.time(), deadline, anchor, revision, wanted)

@@ -8,6 +8,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.VisibleChanges;
+import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.FailureException;
@@ -42,7 +43,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * What a dry run or a preview tells of a command's changes. Who may write may not read everything: it tells as much as the history would,
  * and it is the same whether or not a written value equals one that the principal may not read. Otherwise it would confirm a guess.
  */
-record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authorizer) {
+record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authorizer, Jumps jumps) {
 
     Map<TargetId, TargetChange> of(Command command, Map<TargetId, TargetChange> changes) {
         Principal principal = command.principal();
@@ -79,7 +80,8 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
         List<Edit> edits = together(seen == null ? List.of() : seen.edits(), secrets);
         return Optional.of(
                 seen == null
-                        ? new TargetChange(model.id(), present.revision().next(), edits)
+                        ? new TargetChange(
+                                model.id(), jumps.revisions(present.target()).next(present.revision()), edits)
                         : new TargetChange(seen.model(), seen.revision(), edits, seen.migrated()));
     }
 

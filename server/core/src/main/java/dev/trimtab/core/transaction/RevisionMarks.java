@@ -6,8 +6,9 @@ import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.Revision;
@@ -29,6 +30,7 @@ public final class RevisionMarks implements AdmissionCheck {
     private final Table<List<Undo>> marks;
     private final Table<String> locks;
     private final Targets targets;
+    private final Jumps jumps;
 
     /** @param cancels whether it takes back the revision before it, which was not confirmed */
     private record Undo(long revision, boolean cancels) {
@@ -42,7 +44,8 @@ public final class RevisionMarks implements AdmissionCheck {
         }
     }
 
-    public RevisionMarks(RecordStore store, Targets targets) {
+    public RevisionMarks(ConfigStore store, Targets targets) {
+        this.jumps = store.jumps();
         this.marks = new Table<>(store, "undos/", Codec.lines(Undo::line, Undo::parse));
         this.locks = CommitRecord.locks(store);
         this.targets = targets;
@@ -97,7 +100,8 @@ public final class RevisionMarks implements AdmissionCheck {
                         .filter(view -> view.snapshot().revision().compareTo(revision) > 0)
                         .isEmpty();
         List<Undo> undos = undos(target);
-        return isPending || isForgotten(undos, revision) || undos.contains(new Undo(revision.value() + 1, true));
+        long next = jumps.revisions(target).next(revision.value());
+        return isPending || isForgotten(undos, revision) || undos.contains(new Undo(next, true));
     }
 
     /** Whether a commit that changes, adds or removes the target waits for its confirmation. */

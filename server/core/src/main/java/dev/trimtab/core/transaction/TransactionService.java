@@ -116,7 +116,7 @@ public final class TransactionService implements AutoCloseable {
             TransactionSettings settings) {
         this.audit = new CommandAudit(audit);
         this.store = store;
-        this.dryRuns = new DryRunChanges(new VisibleChanges(models, authorizer), targets, authorizer);
+        this.dryRuns = new DryRunChanges(new VisibleChanges(models, authorizer), targets, authorizer, store.jumps());
         this.allocated = new AllocatedValues(models, targets, authorizer);
         this.earlierTargets = new EarlierTargets(store, models);
         this.models = models;

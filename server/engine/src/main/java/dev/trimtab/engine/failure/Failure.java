@@ -152,11 +152,23 @@ public sealed interface Failure {
         }
     }
 
-    /** The change may or may not be committed; ask for transaction {@code id} before trying again. */
+    /**
+     * The change may or may not have taken effect.
+     *
+     * @param id the caller's own transaction, which is committed; empty if it is not known whether there is one
+     */
     record OutcomeUnknown(String id) implements Failure {
+        /** It is not known whether the change is committed. */
+        public OutcomeUnknown() {
+            this("");
+        }
+
         @Override
         public String message() {
-            return "the outcome is not known; look for transaction " + id + " before you try again";
+            return id.isEmpty()
+                    ? "the outcome is not known; send the change again with the same idempotency key,"
+                            + " or look for it among your own transactions before you try again"
+                    : "the outcome is not known; look for transaction " + id + " before you try again";
         }
     }
 

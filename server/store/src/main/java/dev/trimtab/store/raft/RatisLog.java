@@ -149,7 +149,7 @@ final class RatisLog implements ReplicatedLog {
     }
 
     private StoreAnswer send(ClusterEntry entry, long deadline) {
-        var unknown = new Failure.OutcomeUnknown(Long.toString(member.lastTransaction() + 1));
+        var unknown = new Failure.OutcomeUnknown();
         RaftClientReply reply;
         try {
             reply = member.submit(entry.encode()).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);

@@ -38,6 +38,12 @@ public record AuditResource(AuditLog audit) {
         if (!page.unreachable().isEmpty()) {
             page.unreachable().forEach(body.putArray("unreachable")::add);
         }
+        page.missing()
+                .forEach(gap -> body.withArray("missing")
+                        .addObject()
+                        .put("node", gap.node())
+                        .put("since", gap.since().toString())
+                        .put("until", gap.until().toString()));
         SessionResource.answer(ctx, body);
     }
 

@@ -249,7 +249,7 @@ public final class Changes {
         ArrayNode targets = Json.array();
         new TreeMap<>(result.targets()).forEach((target, change) -> {
             ObjectNode entry = targets.addObject().put("target", target.value());
-            entry.put("revision", change.revision().value());
+            json.revision(target, change.revision(), entry);
             results.ifPresent(all -> json.status(result.index(), target, change.revision(), all, entry));
             if (options.dryRun()) {
                 TransactionJson.change(change, entry);

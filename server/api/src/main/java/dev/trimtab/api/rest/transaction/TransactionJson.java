@@ -8,6 +8,7 @@ import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.southbound.Backends;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.tree.Edit;
@@ -22,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Transactions, and what became of them, as JSON. */
 public final class TransactionJson {
     private final Backends backends;
+    private final PastService past;
 
-    public TransactionJson(Backends backends) {
+    public TransactionJson(Backends backends, PastService past) {
+        this.past = past;
         this.backends = backends;
     }
 
@@ -40,13 +43,22 @@ public final class TransactionJson {
             ObjectNode part = list.addObject().put("target", target.value());
             part.put("model", change.model().name())
                     .put("version", change.model().version());
-            part.put("revision", change.revision().value());
+            revision(target, change.revision(), part);
             status(transaction.index(), target, change.revision(), entry.results(), part);
             if (withEdits) {
                 change(change, part);
             }
         });
         return json;
+    }
+
+    /** The revision that a change leads to, and the one before it if the numbers jump there. */
+    void revision(TargetId target, Revision revision, ObjectNode json) {
+        json.put("revision", revision.value());
+        long previous = past.revisions(target).previous(revision.value());
+        if (previous < revision.value() - 1) {
+            json.put("previous-revision", previous);
+        }
     }
 
     /** Which transaction it is, who made it, when and why. */

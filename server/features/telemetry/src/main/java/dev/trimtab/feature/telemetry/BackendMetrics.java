@@ -1,6 +1,7 @@
 package dev.trimtab.feature.telemetry;
 
 import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
@@ -23,7 +24,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** How each backend stands, as {@code /system/targets/target/state} shows it. */
-public record BackendMetrics(Targets targets) implements Consumer<Samples> {
+public record BackendMetrics(Targets targets, PastService past) implements Consumer<Samples> {
     /** Most backends with series of their own. Those that are not in sync come first. */
     private static final int LABELLED_MAX = 10_000;
 
@@ -84,13 +85,16 @@ public record BackendMetrics(Targets targets) implements Consumer<Samples> {
         return all;
     }
 
-    private static Backend backend(String target, String name, @Nullable NormalizedNode state) {
+    private Backend backend(String target, String name, @Nullable NormalizedNode state) {
         return new Backend(
                 target,
                 name,
                 text(state, "connection").equals("connected"),
                 text(state, "sync").isEmpty() ? "pending" : text(state, "sync"),
-                Math.max(0, number(state, "intended-revision") - number(state, "applied-revision")));
+                Math.max(
+                        0,
+                        past.revisions(new TargetId(target))
+                                .count(number(state, "applied-revision"), number(state, "intended-revision"))));
     }
 
     private static Collection<MapEntryNode> entries(@Nullable NormalizedNode list) {

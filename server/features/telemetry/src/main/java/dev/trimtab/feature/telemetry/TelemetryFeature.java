@@ -57,8 +57,9 @@ public final class TelemetryFeature implements Feature {
 
     @Override
     public void metrics(Samples samples) {
-        new BackendMetrics(platform.targets()).accept(samples);
+        
  new MemoryMetrics(platform).accept(samples);
+        new BackendMetrics(platform.targets(), platform.past()).accept(samples);
         new ServiceMetrics(platform.transactions(), platform.supervisor(), platform.workflows()).accept(samples);
         Samples.Family up = samples.gauge("dial_up", "1 if Prometheus has answered the dial's last query", "dial");
         dials.statuses().forEach((dial, status) -> up.add(status == Dials.Status.OK ? 1 : 0, dial));
