@@ -1,6 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.api.instruments.LogLevels;
 import dev.trimtab.api.audit.AuditBackup;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.audit.OwnTerms;

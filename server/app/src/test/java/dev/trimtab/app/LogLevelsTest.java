@@ -1,4 +1,4 @@
-package dev.trimtab.api.instruments;
+package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.trimtab.api.instruments;
+package dev.trimtab.app;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
@@ -14,7 +14,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the levels of the process's log as {@code /system/logging} says, until it is closed. Thread-safe. */
-public final class LogLevels implements AutoCloseable {
+final class LogLevels implements AutoCloseable {
     private static final String ALL = "dev.trimtab";
 
     /** Where packages of earlier releases are now; a configuration may still name them. */
@@ -24,7 +24,7 @@ public final class LogLevels implements AutoCloseable {
     private Map<String, Level> set = Map.of();
     private boolean closed;
 
-    public LogLevels(Targets targets) {
+    LogLevels(Targets targets) {
         var section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "logging", LogLevels::parse);
         targets.onSnapshot(snapshot -> {
             if (snapshot.target().equals(TargetId.SYSTEM)) {
