@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -219,6 +220,35 @@ class PluginFolderTest {
         Files.writeString(yangFolder.resolve("model.json"), "{\"name\": \"lamp\", \"version\": \"1.0.0\"}");
 
         await().untilAsserted(() -> assertThat(refused()).contains("broken", "lamp.yang", "nope"));
+    }
+
+    @Test
+    void filesOfAConfigMapLoadAndFollowItsUpdates() throws IOException {
+        String bulb = "module bulb { namespace 'urn:bulb'; prefix b; leaf watts { type uint8; } }";
+        for (String version : List.of("1.0.0", "1.1.0")) {
+            Path files = Files.createDirectory(server.plugins().resolve("..2027_" + version));
+            Files.write(
+                    files.resolve("lamp.jar"), new LampJar("return refused(\"of " + version + "\");").bytes(folder));
+            Files.writeString(files.resolve("bulb.yang"), bulb);
+            Files.writeString(files.resolve("model.json"), "{\"name\": \"bulb\", \"version\": \"" + version + "\"}");
+            Path next = Files.createSymbolicLink(server.plugins().resolve("..data_tmp"), files.getFileName());
+            Files.move(next, server.plugins().resolve("..data"), java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+            if (version.equals("1.0.0")) {
+                for (String name : List.of("lamp.jar", "bulb.yang", "model.json")) {
+                    Files.createSymbolicLink(server.plugins().resolve(name), Path.of("..data", name));
+                }
+                awaitPlugin("connected");
+                addHall();
+            }
+
+            await().untilAsserted(() -> assertThat(put("40").body().toString()).contains("of " + version));
+            await().until(() ->
+                    server.send("GET", "/api/v1/models/bulb/" + version, "").status() == 200);
+        }
+        assertThat(server.get("/api/v1/transactions").findValuesAsText("comment"))
+                .contains("file model.json")
+                .noneMatch(text -> text.contains(".."));
+        assertThat(refused()).doesNotContain("..data", "..2027");
     }
 
     private void drop(String validate) throws IOException {

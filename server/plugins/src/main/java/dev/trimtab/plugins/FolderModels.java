@@ -91,7 +91,7 @@ final class FolderModels implements AutoCloseable {
         if (file.toString().endsWith(".jar")) {
             takeJar(file);
         } else {
-            ModelDescription model = new YangBundle(client.descriptionBytesMax()).read(file);
+            ModelDescription model = new YangBundle(client.descriptionBytesMax()).read(YangBundle.contentOf(file));
             add(file, List.of(new ModelSettings(model, new PluginSettings.None())));
             replace(name(file), new Taken(Set.of(model.id()), new PluginSettings.None(), null));
         }

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the plugin folder: jars, and zips and folders of YANG.
+ * Watches the plugin folder: jars, zips and folders of YANG, and the loose files of one model.
  *
  * <p>An event only says that there is something to look at; what is there is found by looking at all of it. A file that changes while
  * it is read is left for the event that its next change brings. Its own thread alone changes anything.
@@ -157,8 +157,13 @@ public final class PluginFolder implements Controller {
     }
 
     private static boolean concerns(Path file) {
-        String name = file.toString();
-        return name.endsWith(".jar") || name.endsWith(".zip") || Files.isDirectory(file);
+        String name = String.valueOf(file.getFileName());
+        // Kubernetes keeps the files of a ConfigMap in folders that begin with two dots, and links to them from here.
+        return !name.startsWith("..")
+                && (name.endsWith(".jar")
+                        || name.endsWith(".zip")
+                        || name.equals(YangBundle.MANIFEST)
+                        || Files.isDirectory(file));
     }
 
     private void look(Path file) {
@@ -167,7 +172,7 @@ public final class PluginFolder implements Controller {
             if (Files.isDirectory(file)) {
                 file.register(watch, KINDS);
             }
-            Stamp stamp = Stamp.of(file);
+            Stamp stamp = Stamp.of(YangBundle.contentOf(file));
             if (!stamp.equals(seen.get(name))) {
                 take(file, name, stamp);
             }
@@ -183,7 +188,7 @@ public final class PluginFolder implements Controller {
             report.accept(name);
             log.atInfo().addKeyValue("file", name).log("a file of the plugin folder brings its models");
         } catch (RefusedFileException e) {
-            if (stamp.equals(Stamp.of(file))) {
+            if (stamp.equals(Stamp.of(YangBundle.contentOf(file)))) {
                 report.refuse(name, String.valueOf(e.getMessage()));
                 log.atWarn()
                         .addKeyValue("file", name)

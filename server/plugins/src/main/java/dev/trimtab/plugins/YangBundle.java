@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -29,6 +30,8 @@ import java.util.stream.StreamSupport;
  * [...]}}, of which name and version have to be there.
  */
 final class YangBundle {
+    static final String MANIFEST = "model.json";
+
     private static final Set<String> MEMBERS = Set.of(
             "name", "version", "title", "implement", "features", "xpath-extensions", "preferred-modules", "quirks");
 
@@ -37,6 +40,11 @@ final class YangBundle {
     /** @param bytesMax largest file that is read */
     YangBundle(long bytesMax) {
         this.bytesMax = bytesMax;
+    }
+
+    /** A {@code model.json} stands for the folder that it is in: a ConfigMap has no folders of its own. */
+    static Path contentOf(Path file) {
+        return file.endsWith(MANIFEST) ? Objects.requireNonNull(file.getParent()) : file;
     }
 
     ModelDescription read(Path path) throws RefusedFileException {
@@ -55,7 +63,7 @@ final class YangBundle {
     }
 
     private ModelDescription describe(Path folder) throws IOException {
-        Path file = folder.resolve("model.json");
+        Path file = folder.resolve(MANIFEST);
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("there is no model.json in it");
         }
