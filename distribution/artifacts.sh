@@ -74,7 +74,7 @@ make_image() {
 
 # The chart says which models its server has.
 make_chart() {
-    cp -R "$home/deploy/chart" "$work/chart"
+    cp -RL "$home/deploy/chart" "$work/chart"
     printf 'annotations:\n  trimtab.dev/models: %s\n' "$("$staged/bin/trimtab" --version | sed -n 's/^models: //p')" >>"$work/chart/Chart.yaml"
     "$helm" package "$work/chart" --version "$version" --app-version "$version" --destination "$home/target" >/dev/null
     made "$home/target/trimtab-$version.tgz"

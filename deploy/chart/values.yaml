@@ -20,7 +20,8 @@ secrets:
   clusterTls: ""
 
 cluster:
-  # Whether `helm install` creates the cluster. Tools that only render the chart need false after the first installation.
+  # Whether `helm install`, or the upgrade after a failed one, creates the cluster.
+  # Tools that only render the chart need false after the first installation.
   init: true
   # The DNS domain of Kubernetes.
   domain: cluster.local
@@ -39,7 +40,7 @@ backups:
   existingClaim: ""
   size: 20Gi
   className: ""
-  # A file on the first node's backup volume, from which a new installation starts.
+  # The backup from which a new installation starts: newest, or a file's name. It may be on the volume of any node.
   restore: ""
 
 service:
@@ -48,11 +49,43 @@ service:
   gnmiPort: 9339
   annotations: {}
 
+ingress:
+  enabled: false
+  className: ""
+  # For REST and the portal.
+  host: ""
+  # Default: the secret of secrets.tls
+  tlsSecret: ""
+  # The controller must speak TLS to the nodes. The chart adds the annotation that tells ingress-nginx so.
+  annotations: {}
+  # The same for gNMI, at a host of its own. Without a host it has no Ingress.
+  gnmi:
+    host: ""
+    tlsSecret: ""
+    annotations: {}
+
+serviceAccount:
+  create: false
+  # Default: NAME if the chart creates it, and otherwise the namespace's default.
+  name: ""
+  annotations: {}
+  # Trimtab needs no token; an extra container may.
+  mountToken: false
+
 metrics:
   # Serves metrics at port 9464 of each pod, without TLS and token.
   enabled: false
   # Peers that the network policy lets in. Empty: the pods of this namespace.
   scrapers: []
+  # For the Prometheus Operator, with the labels by which your Prometheus selects them.
+  serviceMonitor:
+    enabled: false
+    labels: {}
+    # Such as 30s. Empty: that of your Prometheus.
+    interval: ""
+  prometheusRule:
+    enabled: false
+    labels: {}
 
 oidc:
   # Empty: only the server's own users sign in.
@@ -72,7 +105,7 @@ opa:
   # A secret with ca.crt, if OPA has a private CA.
   authoritiesSecret: ""
 
-# Secrets for backends. Each becomes the credentials folder of its name.
+# Secrets for backends. Each becomes the credentials folder of its name. Credentials in the store need none.
 credentials: []
 
 # A volume with models and adapters, such as {configMap: {name: plugins}}. All nodes need the same files.
@@ -101,6 +134,14 @@ networkPolicy:
   clients: []
   # Egress rules beside DNS and the other nodes. Empty: no restriction.
   egress: []
+
+# Of the nodes' pods, in addition to antiAffinity.
+affinity: {}
+extraContainers: []
+extraInitContainers: []
+extraVolumes: []
+# Of the container trimtab.
+extraVolumeMounts: []
 
 nodeSelector: {}
 tolerations: []

@@ -30,9 +30,42 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{ include "trimtab.name" . }}-0.{{ include "trimtab.domain" . }}:9340
 {{- end -}}
 
+{{/* The cluster addresses of all nodes, with commas. */}}
+{{- define "trimtab.addresses" -}}
+{{- range until (int .Values.nodes) -}}
+{{ if . }},{{ end }}{{ include "trimtab.name" $ }}-{{ . }}.{{ include "trimtab.domain" $ }}:9340
+{{- end -}}
+{{- end -}}
+
+{{/* Empty for the namespace's default. Values of an earlier chart, which --reuse-values keeps, lack the newer sections: hence the brackets. */}}
+{{- define "trimtab.serviceAccount" -}}
+{{ (.Values.serviceAccount).name | default (ternary (include "trimtab.name" .) "" (not (empty (.Values.serviceAccount).create))) }}
+{{- end -}}
+
+{{/* The label job of the nodes' metrics. The alerts count by it, so no two clusters may share it. */}}
+{{- define "trimtab.job" -}}
+{{ .Release.Namespace }}/{{ include "trimtab.name" . }}
+{{- end -}}
+
+{{/* The user's affinity, with the term that keeps the nodes apart. */}}
+{{- define "trimtab.affinity" -}}
+{{- $affinity := .Values.affinity | default dict | deepCopy -}}
+{{- $term := dict "topologyKey" .Values.antiAffinity.topologyKey "labelSelector" (dict "matchLabels" (include "trimtab.nodes" . | fromYaml)) -}}
+{{- $kind := "requiredDuringSchedulingIgnoredDuringExecution" -}}
+{{- if not .Values.antiAffinity.required -}}
+  {{- $kind = "preferredDuringSchedulingIgnoredDuringExecution" -}}
+  {{- $term = dict "weight" 100 "podAffinityTerm" $term -}}
+{{- end -}}
+{{- $apart := $affinity.podAntiAffinity | default dict -}}
+{{- set $apart $kind (prepend (get $apart $kind | default list) $term) | set $affinity "podAntiAffinity" | toYaml -}}
+{{- end -}}
+
 {{/* What all pods have. */}}
 {{- define "trimtab.pod" -}}
-automountServiceAccountToken: false
+{{- with include "trimtab.serviceAccount" . -}}
+serviceAccountName: {{ quote . }}
+{{ end -}}
+automountServiceAccountToken: {{ (.Values.serviceAccount).mountToken | default false }}
 enableServiceLinks: false
 securityContext:
   runAsNonRoot: true

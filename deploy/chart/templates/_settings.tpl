@@ -19,10 +19,6 @@ cluster-authorities: /etc/trimtab/cluster/ca.crt
 
 {{/* The settings that the chart decides. They are variables, so that commands in a pod have them too. */}}
 {{- define "trimtab.settings" -}}
-{{- $join := list -}}
-{{- range until (int .Values.nodes) -}}
-{{- $join = append $join (printf "%s-%d.%s:9340" (include "trimtab.name" $) . (include "trimtab.domain" $)) -}}
-{{- end -}}
 data: /var/lib/trimtab/data
 data-key: /etc/trimtab/data-key/data.key
 adapter-cache: /tmp/adapters
@@ -37,7 +33,7 @@ tls-key: /etc/trimtab/tls/tls.key
 cluster-name: $(POD)
 cluster-address: $(POD).{{ include "trimtab.domain" . }}:9340
 cluster-listen: 0.0.0.0
-cluster-join: {{ join "," $join }}
+cluster-join: {{ include "trimtab.addresses" . }}
 {{ include "trimtab.clusterTls" . }}
 {{- with .Values.backups }}
 {{- if .enabled }}

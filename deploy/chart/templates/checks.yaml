@@ -13,10 +13,19 @@
   {{- fail "backups.restore and backups.existingClaim need backups.enabled" -}}
 {{- end -}}
 {{- if and .Values.backups.restore (not .Release.IsInstall) -}}
-  {{- fail "backups.restore is for a new installation only; upgrade with --set backups.restore=" -}}
+  {{- $last := lookup "v1" "ConfigMap" .Release.Namespace (include "trimtab.name" .) | dig "metadata" "annotations" "trimtab.dev/creating" "from-backup" -}}
+  {{- if not (and (include "trimtab.isCreating" .) (eq $last "from-backup")) -}}
+    {{- fail "backups.restore is for a new installation only; upgrade with --set backups.restore=" -}}
+  {{- end -}}
+{{- end -}}
+{{- if and (.Values.ingress).enabled (not .Values.ingress.host) -}}
+  {{- fail "ingress.host is missing" -}}
+{{- end -}}
+{{- if and (or (.Values.metrics.serviceMonitor).enabled (.Values.metrics.prometheusRule).enabled) (not .Values.metrics.enabled) -}}
+  {{- fail "metrics.serviceMonitor and metrics.prometheusRule need metrics.enabled" -}}
 {{- end -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "trimtab.name" .) -}}
-  {{- if and (gt (int .spec.replicas) (int $.Values.nodes)) (not $.Values.cluster.membersRemoved) -}}
+  {{- if and (gt (int .spec.replicas) (int $.Values.nodes)) (not $.Values.cluster.membersRemoved) (not (include "trimtab.isCreating" $)) -}}
     {{- fail "fewer nodes can lose the quorum; take them out with 'trimtab cluster remove' first, then set cluster.membersRemoved=true" -}}
   {{- end -}}
 {{- end -}}

@@ -1,9 +1,9 @@
-{{- /* Not a hook: with --wait, Helm runs hooks when the pods are ready, and they wait for this. The first upgrade deletes it. */ -}}
-{{- if and .Release.IsInstall .Values.cluster.init -}}
+{{- /* Not a hook: with --wait, Helm runs hooks when the pods are ready, and they wait for this. The first upgrade after its success deletes it. */ -}}
+{{- if include "trimtab.isCreating" . -}}
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ include "trimtab.name" . }}-init
+  name: {{ include "trimtab.initJob" . }}
   labels: {{- include "trimtab.labels" . | nindent 4 }}
 spec:
   backoffLimit: 6
@@ -17,7 +17,12 @@ spec:
       restartPolicy: Never
       containers:
         - name: init
-          args: [cluster, init, --node, {{ include "trimtab.firstNode" . | quote }}, --if-missing, --wait, "600"]
+          command:
+            - bash
+            - -c
+            - {{ include "trimtab.initScript" . | quote }}
+            - init
+          args: {{ include "trimtab.addresses" . | splitList "," | toJson }}
           {{- include "trimtab.container" . | nindent 10 }}
           resources:
             requests: {cpu: 100m, memory: 512Mi}

@@ -18,6 +18,7 @@ kind: Service
 metadata:
   name: {{ include "trimtab.name" . }}-nodes
   labels: {{- include "trimtab.labels" . | nindent 4 }}
+    app.kubernetes.io/component: node
 spec:
   clusterIP: None
   # Nodes have to find each other before they are ready.
@@ -27,3 +28,6 @@ spec:
     - {name: cluster-0, port: 9340}
     - {name: cluster-1, port: 9341}
     - {name: cluster-2, port: 9342}
+    {{- if .Values.metrics.enabled }}
+    - {name: metrics, port: 9464}
+    {{- end }}

@@ -25,6 +25,7 @@ volumeMounts:
   {{- range $i, $secret := .Values.credentials }}
   - {name: credentials-{{ $i }}, mountPath: /etc/trimtab/credentials/{{ $secret }}, readOnly: true}
   {{- end }}
+  {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 2 }}{{ end }}
 {{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -45,28 +46,28 @@ spec:
         {{- include "trimtab.labels" . | nindent 8 }}
         app.kubernetes.io/component: node
       annotations:
+        kubectl.kubernetes.io/default-container: trimtab
         trimtab.dev/settings: {{ include "trimtab.settingsFile" . | sha256sum | quote }}
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       {{- include "trimtab.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: 90
-      affinity:
-        podAntiAffinity:
-          {{- $term := dict "topologyKey" .Values.antiAffinity.topologyKey "labelSelector" (dict "matchLabels" (include "trimtab.nodes" . | fromYaml)) }}
-          {{- if .Values.antiAffinity.required }}
-          requiredDuringSchedulingIgnoredDuringExecution: {{- list $term | toYaml | nindent 12 }}
-          {{- else }}
-          preferredDuringSchedulingIgnoredDuringExecution: {{- dict "weight" 100 "podAffinityTerm" $term | list | toYaml | nindent 12 }}
-          {{- end }}
-      {{- with .Values.backups.restore }}
+      affinity: {{- include "trimtab.affinity" . | nindent 8 }}
+      {{- if or .Values.backups.restore .Values.extraInitContainers }}
       initContainers:
+        {{- with .Values.extraInitContainers }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- with .Values.backups.restore }}
         - name: restore
           command:
             - bash
             - -c
-            - '[[ $POD != *-0 || -e $TRIMTAB_DATA/FORMAT ]] || exec trimtab restore "$TRIMTAB_BACKUP_FOLDER/$0"'
+            - {{ include "trimtab.restoreScript" $ | quote }}
             - {{ quote . }}
+            {{- if $.Values.backups.existingClaim }}
+            - --shared
+            {{- end }}
           {{- include "trimtab.nodeContainer" $ | nindent 10 }}
+        {{- end }}
       {{- end }}
       containers:
         - name: trimtab
@@ -96,6 +97,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 3
             failureThreshold: 3
+        {{- with .Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
         - name: tmp
           emptyDir: {}
@@ -117,6 +119,7 @@ spec:
         - name: credentials-{{ $i }}
           secret: {secretName: {{ quote $secret }}, defaultMode: 288}
         {{- end }}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     - metadata:
         name: data
