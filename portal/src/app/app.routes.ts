@@ -41,6 +41,7 @@ export const routes: Routes = [
       { path: 'roles', title: 'Roles', loadComponent: () => import('./pages/roles/roles').then(m => m.RolesPage) },
       { path: 'people', title: 'People', loadComponent: () => import('./pages/people/people').then(m => m.PeoplePage) },
       { path: 'password', title: 'Password', loadComponent: () => import('./pages/password/password').then(m => m.PasswordPage) },
+      { path: 'credentials', title: 'Credentials', loadComponent: () => import('./pages/credentials/credentials').then(m => m.CredentialsPage) },
       { path: 'git', title: 'Git', loadComponent: () => import('./pages/git/git').then(m => m.GitPage) },
       { path: 'plugins', title: 'Plugin hosts', loadComponent: () => import('./pages/plugins/plugins').then(m => m.PluginsPage) },
       { path: 'nodes', title: 'Nodes', loadComponent: () => import('./pages/nodes/nodes').then(m => m.NodesPage) },

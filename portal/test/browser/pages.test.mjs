@@ -34,6 +34,7 @@ const PAGES = {
   'targets/acme/backend': undefined,
   models: undefined,
   'new-model': undefined,
+  credentials: undefined,
   plugins: undefined,
   nodes: 'tt-empty',
   server: undefined,

@@ -51,6 +51,7 @@ export class Pages {
         isOffered: this.session.isAdministrator(),
         pages: [
           { name: 'Models', link: '/models', words: 'yang' },
+          { name: 'Credentials', link: '/credentials', words: 'secrets logins keys' },
           { name: 'Git', link: '/git', words: 'repositories' },
           { name: 'Plugin hosts', link: '/plugins' },
           { name: 'Nodes', link: '/nodes', words: 'cluster leader' },

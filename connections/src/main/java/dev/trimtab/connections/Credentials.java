@@ -1,14 +1,17 @@
 package dev.trimtab.connections;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A named set of files, as in a Kubernetes secret: {@code ca.crt}, {@code tls.crt}, {@code tls.key}, {@code token} and so on. Each call
- * reads anew, so that renewed files count at once, and throws {@link CredentialsException}. Source: ADR 31.
+ * A named set of files, as in a Kubernetes secret: {@code ca.crt}, {@code tls.crt}, {@code tls.key}, {@code token} and so on. Methods throw
+ * {@link CredentialsException}. Ask the {@link CredentialSource} again for each use, and take the CA and the secret from the same answer.
+ * Source: ADR 31 and 97.
  *
  * @param files finds a file by its name
  */
@@ -16,13 +19,13 @@ public record Credentials(String name, Function<String, Optional<CredentialFile>
 
     /** The path of one of the folders directly below {@code root}, for programs that read the files themselves. */
     public static Path folder(Path root, String name) {
-        if (!isPlain(name) || !Files.isDirectory(root.resolve(name))) {
+        if (!hasFolder(root, name)) {
             throw new CredentialsException("the server's folder of credentials has no folder '" + name + "'");
         }
         return root.resolve(name);
     }
 
-    /** The files of a folder. Links are followed, since Kubernetes mounts secrets as links. */
+    /** The files of a folder, read anew at each call. Links are followed, since Kubernetes mounts secrets as links. */
     public static Credentials in(Path folder) {
         String name = String.valueOf(folder.getFileName());
         return new Credentials(
@@ -30,6 +33,20 @@ public record Credentials(String name, Function<String, Optional<CredentialFile>
                 file -> isPlain(file) && Files.exists(folder.resolve(file))
                         ? Optional.of(CredentialFile.read(describe(name, file), folder.resolve(file)))
                         : Optional.empty());
+    }
+
+    /** Files that never change, by their names. */
+    public static Credentials of(String name, Map<String, String> texts) {
+        Map<String, String> files = Map.copyOf(texts);
+        return new Credentials(
+                name,
+                file -> Optional.ofNullable(files.get(file))
+                        .map(text -> new CredentialFile(describe(name, file), text.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** Whether {@link #folder} finds one. */
+    public static boolean hasFolder(Path root, String name) {
+        return isPlain(name) && Files.isDirectory(root.resolve(name));
     }
 
     private static boolean isPlain(String name) {

@@ -20,7 +20,7 @@ public record Login(String username, String secret, boolean isPassword, Tls tls)
         String password = token.isEmpty() ? credentials.line("password") : "";
         var login = new Login(username, token.isEmpty() ? password : token, !password.isEmpty(), credentials.tls());
         if (login.equals(ANONYMOUS) || (token.isEmpty() && username.isEmpty() != password.isEmpty())) {
-            throw credentials.problem("the folder needs a file token, or the files username and password");
+            throw credentials.problem("they need a file token, or the files username and password");
         }
         return login;
     }

@@ -102,7 +102,7 @@ class CredentialsTest {
 
     @Test
     void loginNeedsATokenOrANameWithAPassword() throws IOException {
-        String needs = "credentials 'lab': the folder needs a file token, or the files username and password";
+        String needs = "credentials 'lab': they need a file token, or the files username and password";
 
         assertRefused(() -> Login.of(with("token", "")), needs);
         assertRefused(() -> Login.of(with("username", "ann")), needs);

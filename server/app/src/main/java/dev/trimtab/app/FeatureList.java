@@ -24,7 +24,8 @@ public final class FeatureList {
     public static List<Function<Platform, Feature>> of(
             Path data, Path credentials, UnrestoredTargets unrestored, Function<TargetId, Access> access) {
         return List.of(
-                platform -> new GitOpsFeature(platform, unrestored, credentials, data.resolve("git")),
+                platform -> new CredentialsFeature(platform, credentials),
+                platform -> new GitOpsFeature(platform, unrestored, data.resolve("git")),
                 ApprovalsFeature::new,
                 LoopsFeature::new,
                 TelemetryFeature::new,

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.connections.Credentials;
 import java.net.URI;
 import java.nio.file.Path;
 
@@ -12,9 +13,21 @@ public interface Access {
     void requireRepository(String repository) throws BackendRefusedException;
 
     /**
-     * A folder of credentials, with files such as {@code ca.crt}, {@code token}, {@code username} and {@code password}.
+     * Credentials from the store or from a folder, with files such as {@code ca.crt}, {@code token}, {@code username} and {@code password}.
+     * Ask again for each use: they may have changed.
+     *
+     * @throws BackendRefusedException when the name is not listed, or there are no such credentials
+     */
+    default Credentials login(String name) throws BackendRefusedException {
+        return Credentials.in(credentials(name));
+    }
+
+    /**
+     * A folder of credentials.
      *
      * @throws BackendRefusedException when the name is not listed, or there is no such folder
+     * @deprecated It does not find credentials in the store. Use {@link #login}.
      */
+    @Deprecated
     Path credentials(String name) throws BackendRefusedException;
 }

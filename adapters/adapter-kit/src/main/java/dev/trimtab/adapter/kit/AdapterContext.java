@@ -37,4 +37,9 @@ public interface AdapterContext {
 
     /** A folder of the backend's own that may be lost at any time. It is neither encrypted nor backed up. */
     Path cacheFolder();
+
+    /** A file in {@link #cacheFolder} for what is confidential. A server encrypts it with its data key; this default, for tests, does not. */
+    default CacheFile encryptedFile(String name) {
+        return new DurableFile(cacheFolder().resolve(name));
+    }
 }

@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** A small file that holds either its old or its new content, whatever happens to the machine in between. */
-public final class DurableFile {
+public final class DurableFile implements CacheFile {
     private final Path file;
 
     public DurableFile(Path file) {
@@ -18,11 +18,13 @@ public final class DurableFile {
     }
 
     /** The content; empty if the file was never written. */
+    @Override
     public Optional<byte[]> read() throws IOException {
         return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
     }
 
     /** Replaces the content; returns when it is on the disk. One writer at a time. */
+    @Override
     public void write(byte[] content) throws IOException {
         Path folder = file.getParent();
         Files.createDirectories(folder);

@@ -9,9 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.URL;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.List;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.lib.RepositoryCache;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
@@ -20,8 +18,6 @@ import org.eclipse.jgit.transport.Transport;
 import org.eclipse.jgit.transport.TransportHttp;
 import org.eclipse.jgit.transport.http.HttpConnection;
 import org.eclipse.jgit.transport.http.JDKHttpConnectionFactory;
-import org.eclipse.jgit.transport.sshd.SshdSessionFactory;
-import org.eclipse.jgit.transport.sshd.SshdSessionFactoryBuilder;
 import org.eclipse.jgit.util.FS;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +26,7 @@ final class Connection implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 30;
 
     private final Transport transport;
-    private @Nullable SshdSessionFactory ssh;
+    private @Nullable SshLogin ssh;
 
     private Connection(Transport transport) {
         this.transport = transport;
@@ -41,22 +37,25 @@ final class Connection implements AutoCloseable {
     static Connection open(Repository clone, GitSettings settings, Access access)
             throws IOException, BackendRefusedException {
         access.requireRepository(settings.repository());
-        Path credentials = settings.credentials().isEmpty() ? null : access.credentials(settings.credentials());
+        Credentials credentials = settings.credentials().isEmpty() ? null : access.login(settings.credentials());
         if (settings.protocol() == GitSettings.Protocol.LOCAL) {
             refuseCheckedOut(settings);
         }
         var connection = new Connection(Transport.open(clone, settings.address()));
         try {
             if (credentials != null && connection.transport instanceof TransportHttp https) {
-                logIn(https, Credentials.in(credentials));
+                logIn(https, credentials);
             } else if (credentials != null && connection.transport instanceof SshTransport transport) {
-                connection.ssh = sessions(credentials);
-                transport.setSshSessionFactory(connection.ssh);
+                connection.ssh = new SshLogin(credentials);
+                transport.setSshSessionFactory(connection.ssh.sessions());
             }
             return connection;
         } catch (CredentialsException e) {
             connection.close();
             throw new BackendRefusedException(e.getMessage());
+        } catch (IOException e) {
+            connection.close();
+            throw e;
         }
     }
 
@@ -94,19 +93,6 @@ final class Connection implements AutoCloseable {
             https.setPreemptiveBasicAuthentication(
                     credentials.has("username") ? credentials.text("username") : "git", secret);
         }
-    }
-
-    /** Uses nothing of the user's own SSH setup. A host that {@code known_hosts} does not have is refused. */
-    private static SshdSessionFactory sessions(Path credentials) {
-        List.of("ssh-privatekey", "known_hosts").forEach(Credentials.in(credentials)::require);
-        return new SshdSessionFactoryBuilder()
-                .setHomeDirectory(credentials.toFile())
-                .setSshDirectory(credentials.toFile())
-                .setConfigStoreFactory((_, _, _) -> null)
-                .setConnectorFactory(null)
-                .setPreferredAuthentications("publickey")
-                .setDefaultIdentities(_ -> List.of(credentials.resolve("ssh-privatekey")))
-                .build(null);
     }
 
     Transport transport() {

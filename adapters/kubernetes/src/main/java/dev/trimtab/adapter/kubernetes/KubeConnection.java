@@ -20,18 +20,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record KubeConnection(URI server, String caCertificates, String token, String certificate, String key) {
     /**
-     * Reads a credentials folder. It has either a file {@code kubeconfig}, or {@code ca.crt} with {@code token} or with {@code tls.crt}
+     * Reads credentials. They have either a file {@code kubeconfig}, or {@code ca.crt} with {@code token} or with {@code tls.crt}
      * and {@code tls.key}. Source: ADR 31.
      *
      * @param server replaces the server of a kubeconfig
-     * @param credentials the folder's name; null for no login
-     * @throws BackendRefusedException for a host or folder that is not allowed, and for files that cannot be used
+     * @param credentials their name; null for no login
+     * @throws BackendRefusedException for a host or credentials that are not allowed, and for files that cannot be used
      */
     public static KubeConnection of(Access access, @Nullable URI server, @Nullable String credentials)
             throws BackendRefusedException {
         KubeConnection connection;
         try {
-            connection = read(server, credentials == null ? null : Credentials.in(access.credentials(credentials)));
+            connection = read(server, credentials == null ? null : access.login(credentials));
         } catch (CredentialsException e) {
             throw new BackendRefusedException(e.getMessage());
         }

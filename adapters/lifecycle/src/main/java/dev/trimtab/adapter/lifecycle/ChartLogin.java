@@ -7,10 +7,9 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import java.net.URI;
-import java.nio.file.Path;
 
 /** The login to a chart repository as Helm's own files, so that it is in no argument. Texts are empty where there is nothing. */
-record ChartLogin(URI address, String username, String password, String caFile) {
+record ChartLogin(URI address, String username, String password, String authorities) {
     static final String REPOSITORY = "repository";
 
     /** A password is sent only over TLS. As with Git, {@code ca.crt} is optional (ADR 48). */
@@ -18,16 +17,17 @@ record ChartLogin(URI address, String username, String password, String caFile) 
         if (chart.credentials().isEmpty()) {
             return new ChartLogin(chart.address(), "", "", "");
         }
-        Path folder = access.credentials(chart.credentials());
+        Credentials credentials = access.login(chart.credentials());
         if (!"https".equals(chart.address().getScheme())) {
             throw new BackendRefusedException("a login to " + chart.repository() + " needs TLS");
         }
         try {
-            var credentials = Credentials.in(folder);
-            String ca = credentials.has("ca.crt")
-                    ? folder.resolve("ca.crt").toAbsolutePath().toString()
-                    : "";
-            return new ChartLogin(chart.address(), credentials.text("username"), credentials.text("password"), ca);
+
+            return new ChartLogin(
+                    chart.address(),
+                    credentials.text("username"),
+                    credentials.text("password"),
+                    credentials.text("ca.crt"));
         } catch (CredentialsException e) {
             throw new BackendRefusedException(e.getMessage());
         }
@@ -43,7 +43,8 @@ record ChartLogin(URI address, String username, String password, String caFile) 
         return config.toString();
     }
 
-    String repositoryConfig() {
+    /** @param caFile has {@link #authorities}; empty without them */
+    String repositoryConfig(String caFile) {
         ObjectNode config = JsonNodeFactory.instance.objectNode();
         config.putArray("repositories")
                 .addObject()

@@ -41,7 +41,7 @@ final class Helm {
     Helm(Shared shared) {
         this.shared = shared;
         this.processes = new Semaphore(shared.settings().helmProcesses(), true);
-        HelmProcess.delete(shared.cacheFolder().resolve("helm")); // after a kill it may still hold logins
+        HelmProcess.deleteLeftovers(shared.cacheFolder().resolve("helm"));
     }
 
     /** Installs or upgrades a release; does not wait for its workloads. */
@@ -126,15 +126,17 @@ final class Helm {
     private void pull(ChartRef chart, String chartVersion, Path file) throws BackendException {
         try (HelmProcess helm = process()) {
             var login = ChartLogin.of(chart, shared.access());
+            String caFile = login.authorities().isEmpty()
+                    ? ""
+                    : helm.write("ca.crt", login.authorities()).toString();
             Path folder = Files.createDirectories(helm.folder().resolve("pulled"));
             List<String> arguments =
                     new ArrayList<>(List.of("pull", "--version=" + chartVersion, "--destination=" + folder));
             if (chart.isOci()) {
                 helm.write(HelmProcess.REGISTRY_CONFIG, login.registryConfig());
-                arguments.addAll(
-                        List.of(chart.ociUrl(), "--plain-http=" + chart.isPlainHttp(), "--ca-file=" + login.caFile()));
+                arguments.addAll(List.of(chart.ociUrl(), "--plain-http=" + chart.isPlainHttp(), "--ca-file=" + caFile));
             } else {
-                helm.write(HelmProcess.REPOSITORY_CONFIG, login.repositoryConfig());
+                helm.write(HelmProcess.REPOSITORY_CONFIG, login.repositoryConfig(caFile));
                 helm.run(List.of("repo", "update"), "", PULL_TIMEOUT);
                 arguments.add(ChartLogin.REPOSITORY + "/" + chart.name());
             }

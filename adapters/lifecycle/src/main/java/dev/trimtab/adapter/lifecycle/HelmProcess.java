@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs Helm in a private folder that is deleted afterwards. Helm gets none of the server's environment, and so none of its kubeconfig,
- * plugins or logins. For one thread.
+ * plugins or logins. The files that it is given hold logins, so they are in a second folder, in memory where the system has a place for
+ * that. For one thread.
  */
 final class HelmProcess implements AutoCloseable {
     static final String REGISTRY_CONFIG = "registry.json";
@@ -33,16 +34,50 @@ final class HelmProcess implements AutoCloseable {
     private static final int OUTPUT_BYTES_MAX = 1 << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+
     private final String program;
     private final Path folder;
+    private final Path logins;
 
     HelmProcess(String program, Path parent) throws BackendUnavailableException {
         this.program = program;
+        this.logins = privateFolder(placeOfLogins(), prefix(parent));
         try {
-            this.folder = Files.createTempDirectory(Files.createDirectories(parent), "run")
+            this.folder = privateFolder(parent, "run");
+        } catch (BackendUnavailableException e) {
+            delete(logins);
+            throw e;
+        }
+    }
+
+    private static Path privateFolder(Path parent, String prefix) throws BackendUnavailableException {
+        try {
+            return Files.createTempDirectory(Files.createDirectories(parent), prefix)
                     .toAbsolutePath();
         } catch (IOException e) {
             throw new BackendUnavailableException("no folder can be made for Helm: " + e.getMessage());
+        }
+    }
+
+    private static Path placeOfLogins() {
+        return Files.isDirectory(SHARED_MEMORY) && Files.isWritable(SHARED_MEMORY)
+                ? SHARED_MEMORY
+                : Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    /** Other targets and other servers have their logins in the same place. */
+    private static String prefix(Path parent) {
+        return "trimtab-helm-" + Owner.digest(parent.toAbsolutePath().toString()) + "-";
+    }
+
+    /** Deletes what a server that was killed has left. */
+    static void deleteLeftovers(Path parent) {
+        delete(parent);
+        try (var left = Files.newDirectoryStream(placeOfLogins(), prefix(parent) + "*")) {
+            left.forEach(HelmProcess::delete);
+        } catch (IOException e) {
+            log.atWarn().setCause(e).log("logins of Helm not deleted");
         }
     }
 
@@ -52,8 +87,8 @@ final class HelmProcess implements AutoCloseable {
 
     Path write(String name, String text) throws BackendUnavailableException {
         try {
-            Path file = Files.createTempFile(folder, name, ""); // only its owner may read it
-            return Files.move(Files.writeString(file, text), folder.resolve(name));
+            Path file = Files.createTempFile(logins, name, ""); // only its owner may read it
+            return Files.move(Files.writeString(file, text), logins.resolve(name));
         } catch (IOException e) {
             throw new BackendUnavailableException("a file for Helm cannot be written: " + e.getMessage());
         }
@@ -101,10 +136,14 @@ final class HelmProcess implements AutoCloseable {
         builder.environment().clear();
         builder.environment()
                 .putAll(Map.of(
-                        "HOME", folder.toString(),
-                        "HELM_REGISTRY_CONFIG", folder.resolve(REGISTRY_CONFIG).toString(),
+                        "HOME",
+                        folder.toString(),
+                        "TMPDIR",
+                        folder.toString(),
+                        "HELM_REGISTRY_CONFIG",
+                        logins.resolve(REGISTRY_CONFIG).toString(),
                         "HELM_REPOSITORY_CONFIG",
-                                folder.resolve(REPOSITORY_CONFIG).toString()));
+                        logins.resolve(REPOSITORY_CONFIG).toString()));
         try {
             return builder.start();
         } catch (IOException _) {
@@ -138,10 +177,11 @@ final class HelmProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        delete(logins);
         delete(folder);
     }
 
-    static void delete(Path folder) {
+    private static void delete(Path folder) {
         try {
             if (Files.exists(folder)) {
                 MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);

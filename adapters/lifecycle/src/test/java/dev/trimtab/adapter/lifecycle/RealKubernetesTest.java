@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +109,55 @@ final class RealKubernetesTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> context.storage().read("lifecycle/").isEmpty());
             assertThat(kubernetes.helm("list", "--namespace=lab", "--short")).isBlank();
+        }
+    }
+
+    /** A script in Helm's place copies the cache each time Helm has ended, before anything is cleaned up: that is what a kill leaves. */
+    @Test
+    void cacheHasNoSecretEvenWhileHelmRuns() throws IOException {
+        Path copies = Files.createDirectory(folder.resolve("copies"));
+        Path script = Files.writeString(folder.resolve("helm"), """
+                #!/bin/sh
+                PATH=/usr/bin:/bin
+                '%s' "$@"
+                status=$?
+                cp -R '%s' '%s'/$$
+                echo "$HELM_REGISTRY_CONFIG" >>'%s'
+                exit $status
+                """.formatted(
+                        Programs.path("helm"), context.cacheFolder(), copies, folder.resolve("logins")));
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        String token = Files.readString(folder.resolve("credentials/lab/token")).strip();
+
+        try (var adapter = new RunningAdapter(context.setting("helm", script.toString()), folder)) {
+            adapter.replace("/", helm("quay", oci()));
+            adapter.expectOn("quay", "health=ready");
+        }
+
+        try (Stream<Path> files = Files.walk(copies)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .anyMatch(file -> file.toString().endsWith(".tgz"))
+                    .noneMatch(file -> file.endsWith(HelmProcess.REGISTRY_CONFIG))
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain(token, "hunter2"));
+        }
+        assertThat(Files.readAllLines(folder.resolve("logins")))
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(Path.of(file).getParent()).doesNotExist());
+    }
+
+    @Test
+    void loginsThatAKilledServerLeftAreDeleted() throws Exception {
+        try (var killed = new HelmProcess("helm", folder.resolve("one"));
+                var other = new HelmProcess("helm", folder.resolve("other"))) {
+            Path left = killed.write("kubeconfig", "secret");
+            Path used = other.write("kubeconfig", "secret");
+
+            HelmProcess.deleteLeftovers(folder.resolve("one"));
+
+            assertThat(left).doesNotExist();
+            assertThat(used).exists();
         }
     }
 

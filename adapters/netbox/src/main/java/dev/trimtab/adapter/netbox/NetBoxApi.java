@@ -8,19 +8,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.http.Answer;
-import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.http.HttpPatience;
-import dev.trimtab.adapter.kit.http.JsonHttp;
-import dev.trimtab.adapter.kit.http.Login;
+import dev.trimtab.adapter.kit.http.HttpSession;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,8 +43,7 @@ final class NetBoxApi implements AutoCloseable {
     private final NetBoxSettings settings;
     private final Access access;
     private final Fence fence;
-    private @Nullable JsonHttp http;
-    private boolean isClosed;
+    private final HttpSession http = new HttpSession(PATIENCE);
 
     NetBoxApi(NetBoxSettings settings, Access access, Fence fence) {
         this.fence = fence;
@@ -167,11 +162,11 @@ final class NetBoxApi implements AutoCloseable {
 
     Answer send(String method, String path, @Nullable JsonNode body) throws BackendException {
         access.requireHost(url());
-        Path credentials = access.credentials(settings.credentials());
+        Credentials credentials = access.login(settings.credentials());
         if (!method.equals("GET")) {
             fence.check();
         }
-        Answer answer = http(credentials)
+        Answer answer = http.client(credentials)
                 .send(method, URI.create(url() + "/api/" + path), body, Optional.of(authorization(credentials)));
         if (answer.status() == 401 || answer.status() == 403) {
             throw new BackendRefusedException(
@@ -186,34 +181,17 @@ final class NetBoxApi implements AutoCloseable {
     }
 
     /** Read for each request, so that a new token needs no restart. */
-    private String authorization(Path credentials) throws BackendRefusedException {
+    private String authorization(Credentials credentials) throws BackendRefusedException {
         try {
-            String token = Credentials.in(credentials).require("token").token();
+            String token = credentials.require("token").token();
             return (token.startsWith("nbt_") ? "Bearer " : "Token ") + token;
         } catch (CredentialsException e) {
             throw new BackendRefusedException(e.getMessage());
         }
     }
 
-    private synchronized JsonHttp http(Path credentials) throws BackendException {
-        if (isClosed) {
-            throw new BackendUnavailableException("the adapter stops");
-        }
-        if (http == null) {
-            try {
-                http = new JsonHttp(PATIENCE, Login.NONE, Authorities.ofCredentials(credentials));
-            } catch (CredentialsException e) {
-                throw new BackendRefusedException(e.getMessage());
-            }
-        }
-        return http;
-    }
-
     @Override
-    public synchronized void close() {
-        isClosed = true;
-        if (http != null) {
-            http.close();
-        }
+    public void close() {
+        http.close();
     }
 }

@@ -7,16 +7,13 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.http.Answer;
-import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.http.HttpPatience;
-import dev.trimtab.adapter.kit.http.JsonHttp;
-import dev.trimtab.adapter.kit.http.Login;
+import dev.trimtab.adapter.kit.http.HttpSession;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -31,7 +28,9 @@ final class Onos implements AutoCloseable {
     private static final int PARTIAL_FAILURE = 207;
     private static final Backoff POLLS = new Backoff(Duration.ofMillis(1), Duration.ofMillis(200));
 
-    private final JsonHttp http;
+    private final HttpSession http = new HttpSession(HttpPatience.defaults());
+    private final Access access;
+    private final @Nullable String credentials;
     private final Duration readBack;
 
     /** Something that ONOS is asked. */
@@ -39,8 +38,9 @@ final class Onos implements AutoCloseable {
         boolean holds() throws BackendException;
     }
 
-    private Onos(JsonHttp http, Duration readBack) {
-        this.http = http;
+    private Onos(Access access, @Nullable String credentials, Duration readBack) {
+        this.access = access;
+        this.credentials = credentials;
         this.readBack = readBack;
     }
 
@@ -55,13 +55,11 @@ final class Onos implements AutoCloseable {
         }
         var readBack = Duration.ofMillis(Long.parseLong(millis));
         String credentials = options.get("credentials");
-        if (credentials == null) {
-            return new Onos(new JsonHttp(HttpPatience.defaults(), Login.NONE), readBack);
-        }
         try {
-            Path folder = access.credentials(credentials);
-            Login login = (_, _) -> basic(Credentials.in(folder));
-            return new Onos(new JsonHttp(HttpPatience.defaults(), login, Authorities.ofCredentials(folder)), readBack);
+            if (credentials != null) {
+                var _ = access.login(credentials).tls(); // says now what is wrong
+            }
+            return new Onos(access, credentials, readBack);
         } catch (BackendRefusedException e) {
             throw new IllegalArgumentException(e.reason(), e);
         }
@@ -106,7 +104,9 @@ final class Onos implements AutoCloseable {
     }
 
     private Answer send(String method, URI onos, String path, @Nullable JsonNode body) throws BackendException {
-        Answer answer = http.send(method, URI.create(onos + path), body);
+        Credentials login = credentials == null ? Credentials.of("", Map.of()) : access.login(credentials);
+        Answer answer = http.client(login)
+                .send(method, URI.create(onos + path), body, credentials == null ? Optional.empty() : basic(login));
         if (answer.status() == 401) {
             throw new BackendRefusedException(onos + " wants another login; see the backend's option credentials");
         }

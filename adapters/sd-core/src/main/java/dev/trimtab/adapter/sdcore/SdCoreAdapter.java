@@ -3,6 +3,8 @@ package dev.trimtab.adapter.sdcore;
 import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.AdapterServer;
 import dev.trimtab.adapter.kit.AdapterSettings;
+import dev.trimtab.adapter.kit.CacheFile;
+import dev.trimtab.adapter.kit.DurableFile;
 import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
@@ -65,20 +67,20 @@ public final class SdCoreAdapter {
     public static ObjectsBackend backend(SdCoreSettings patience, Path folder, CoreOptions cores) throws IOException {
         return new ObjectsBackend(
                 new SdCoreTranslation(),
-                client(patience, folder, cores),
+                client(patience, new DurableFile(folder.resolve(Subscribers.FILE)), cores),
                 patience.objects(),
                 folder,
                 cores.forgotten());
     }
 
-    static SdCoreClient client(SdCoreSettings patience, Path folder, CoreOptions cores) throws IOException {
+    static SdCoreClient client(SdCoreSettings patience, CacheFile reports, CoreOptions cores) throws IOException {
         HttpPatience http = patience.http();
         Authorities authorities = cores.authorities().map(Authorities::of).orElse(Authorities.OF_JAVA);
         Login login = cores.accounts()
                 .<Login>map(file -> new CoreAccounts(file, new JsonHttp(http, Login.NONE, authorities)))
                 .orElse(Login.NONE);
         var client = new JsonHttp(http, login, authorities);
-        Subscribers subscribers = Subscribers.open(folder.resolve("subscribers.json"), client, Clock.systemUTC());
+        Subscribers subscribers = Subscribers.open(reports, client, Clock.systemUTC());
         return new SdCoreClient(client, subscribers, patience.timeoutPerSubscriber());
     }
 }

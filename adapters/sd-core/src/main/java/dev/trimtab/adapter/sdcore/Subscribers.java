@@ -6,13 +6,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
-import dev.trimtab.adapter.kit.DurableFile;
+import dev.trimtab.adapter.kit.CacheFile;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -40,6 +39,8 @@ final class Subscribers {
     /** Those that the model has a place for; a webconsole takes others too. */
     private static final Pattern IMSI = Pattern.compile("[0-9]{14,15}");
 
+    static final String FILE = "subscribers.json";
+
     static final String SERVED = "served";
 
     static final String REASON = "reason";
@@ -49,18 +50,17 @@ final class Subscribers {
 
     private final JsonHttp http;
     private final Clock clock;
-    private final DurableFile file;
+    private final CacheFile file;
     private final ObjectNode reports;
 
-    private Subscribers(JsonHttp http, Clock clock, DurableFile file, ObjectNode reports) {
+    private Subscribers(JsonHttp http, Clock clock, CacheFile file, ObjectNode reports) {
         this.http = http;
         this.clock = clock;
         this.file = file;
         this.reports = reports;
     }
 
-    static Subscribers open(Path path, JsonHttp http, Clock clock) throws IOException {
-        var file = new DurableFile(path);
+    static Subscribers open(CacheFile file, JsonHttp http, Clock clock) throws IOException {
         Optional<byte[]> written = file.read();
         ObjectNode reports =
                 written.isPresent() ? (ObjectNode) JSON.readTree(written.get()) : JsonNodeFactory.instance.objectNode();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpServer;
+import dev.trimtab.adapter.kit.DurableFile;
 import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
@@ -36,7 +37,9 @@ class SdCoreClientTest {
         var http = new JsonHttp(new HttpPatience(Duration.ofSeconds(20), 2, Duration.ZERO), Login.NONE);
 
         try (var client = new SdCoreClient(
-                http, Subscribers.open(folder.resolve("subscribers"), http, Clock.systemUTC()), Duration.ZERO)) {
+                http,
+                Subscribers.open(new DurableFile(folder.resolve("subscribers")), http, Clock.systemUTC()),
+                Duration.ZERO)) {
             client.delete(group);
             client.put(
                     new WantedObject(

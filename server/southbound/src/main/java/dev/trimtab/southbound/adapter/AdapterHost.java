@@ -8,8 +8,11 @@ import dev.trimtab.adapter.kit.Adapter;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.CacheFile;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings.Embedded;
@@ -21,7 +24,9 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,14 +67,14 @@ public final class AdapterHost implements AutoCloseable {
      * What adapters get of the server.
      *
      * @param generation see {@link Storage#generation}
-     * @param credentials has the folders of credentials
      */
     public record Services(
             Models models,
             Targets targets,
             RecordStore store,
             long generation,
-            Path credentials,
+            CredentialSource credentials,
+            DataKey key,
             Runnable confirmLeadership) {}
 
     public AdapterHost(Adapters adapters, AdapterConfig config, Services services) {
@@ -185,7 +190,8 @@ public final class AdapterHost implements AutoCloseable {
                         target -> access(target, settings.name()),
                         target -> embedded(target).map(Embedded::name).collect(Collectors.toSet()),
                         new RecordStorage(services.store(), name, services.generation()),
-                        config.cache().resolve(name),
+                        privateFolder(config.cache().resolve(name)),
+                        services.key(),
                         AdapterHost.this::requireLeadership);
                 return new AdapterInstance(adapter, context);
             } catch (IllegalArgumentException | IOException | FailureException e) {
@@ -243,7 +249,7 @@ public final class AdapterHost implements AutoCloseable {
     }
 
     /** Access to what is listed, for the server's own use of an adapter's client. */
-    public static Access access(AdapterAccess listed, Path credentials) {
+    public static Access access(AdapterAccess listed, CredentialSource credentials) {
         return new ListedAccess(listed, credentials);
     }
 
@@ -261,6 +267,15 @@ public final class AdapterHost implements AutoCloseable {
                 .orElse(AdapterAccess.NONE);
     }
 
+    /** The cache has copies of private repositories and charts. */
+    private static Path privateFolder(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        }
+        return folder;
+    }
+
     private record Context(
             LoadedModel model,
             Map<String, String> options,
@@ -270,8 +285,14 @@ public final class AdapterHost implements AutoCloseable {
             Function<TargetId, Set<String>> adaptersOfTargets,
             Storage storage,
             Path cacheFolder,
+            DataKey key,
             Fence fence)
             implements AdapterContext {
+        @Override
+        public CacheFile encryptedFile(String name) {
+            return new EncryptedCacheFile(cacheFolder.resolve(name), key);
+        }
+
         @Override
         public Access access(TargetId target) {
             return ofTargets.apply(target);

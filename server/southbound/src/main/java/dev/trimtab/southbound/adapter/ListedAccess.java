@@ -3,6 +3,7 @@ package dev.trimtab.southbound.adapter;
 import com.google.common.net.InetAddresses;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.AdapterAccess;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,14 +31,13 @@ final class ListedAccess implements Access {
             Map.of("http", 80, "ws", 80, "https", 443, "wss", 443, "oci", 443, "ssh", 22);
 
     private final AdapterAccess listed;
-    private final Path credentials;
+    private final CredentialSource credentials;
     /** The entries without a wildcard or a prefix length. There may be one for each of a thousand clusters. */
     private final Set<String> exactHosts = new HashSet<>();
 
     private final List<String> hostRanges = new ArrayList<>();
 
-    /** @param credentials has the folders of credentials */
-    ListedAccess(AdapterAccess listed, Path credentials) {
+    ListedAccess(AdapterAccess listed, CredentialSource credentials) {
         this.listed = listed;
         this.credentials = credentials;
         listed.hosts()
@@ -93,7 +94,17 @@ final class ListedAccess implements Access {
     }
 
     @Override
+    public Credentials login(String name) throws BackendRefusedException {
+        return find(name, credentials::named);
+    }
+
+    @Override
+    @Deprecated
     public Path credentials(String name) throws BackendRefusedException {
+        return find(name, credentials::folder);
+    }
+
+    private <T> T find(String name, Function<String, T> source) throws BackendRefusedException {
         if (!CREDENTIALS.matcher(name).matches()
                 || listed.credentials().stream()
                         .noneMatch(one -> one.endsWith("*")
@@ -102,7 +113,7 @@ final class ListedAccess implements Access {
             throw refusal("credentials", name);
         }
         try {
-            return Credentials.folder(credentials, name);
+            return source.apply(name);
         } catch (CredentialsException e) {
             throw new BackendRefusedException(e.getMessage());
         }

@@ -120,7 +120,15 @@ final class GnmiConnection implements AutoCloseable {
             askWhy(opened, place);
         } else if (state != ConnectivityState.SHUTDOWN) {
             opened.notifyWhenStateChanged(state, () -> follow(opened, place));
+        } else if (isPresent(opened)) {
+            failed(Dialer.NEW_AUTHORITY);
         }
+    }
+
+    /** False for a channel that this connection has ended itself. */
+    @SuppressWarnings("ReferenceEquality")
+    private synchronized boolean isPresent(ManagedChannel opened) {
+        return channel == opened && !closed;
     }
 
     /** @return whether the session is another one now */

@@ -1,12 +1,12 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.adapter.AdapterHost;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /** Speaks gNMI to each target's backend. Thread-safe. */
 public final class GnmiConnector implements Connector {
-    private final Path credentials;
+    private final CredentialSource credentials;
     private final int messageBytesMax;
     private final AdapterHost adapters;
     private final Function<TargetId, Optional<LoadedModel>> models;
@@ -26,12 +26,11 @@ public final class GnmiConnector implements Connector {
     /**
      * A connector.
      *
-     * @param credentials folder with a folder for each name that the targets' settings have
      * @param messageBytesMax largest answer taken from a backend
      * @param models gives the present model of a target
      */
     public GnmiConnector(
-            Path credentials,
+            CredentialSource credentials,
             int messageBytesMax,
             AdapterHost adapters,
             Function<TargetId, Optional<LoadedModel>> models) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
@@ -15,11 +16,13 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /** Opens channels to one backend over the network, each with the credentials as they are at that moment. Thread-safe. */
@@ -38,16 +41,19 @@ final class NetworkDialer implements Dialer {
     /**
      * A dialer.
      *
-     * @param folder has the folders of credentials
      * @param reports deals with what backends report
      */
     NetworkDialer(
-            ConnectionSettings settings, TlsContexts contexts, Path folder, int messageBytesMax, Executor reports) {
+            ConnectionSettings settings,
+            TlsContexts contexts,
+            CredentialSource source,
+            int messageBytesMax,
+            Executor reports) {
         this.reports = reports;
         this.settings = settings;
         this.contexts = contexts;
         this.messageBytesMax = messageBytesMax;
-        this.source = CredentialSource.below(folder);
+        this.source = source;
     }
 
     @Override
@@ -57,15 +63,24 @@ final class NetworkDialer implements Dialer {
 
     @Override
     public ManagedChannel open(String address) throws DialException {
-        return Heartbeat.on(builder(address).build(), HEARTBEAT);
+        return open(address, _ -> {});
     }
 
     @Override
     public ManagedChannel openForReports(String address) throws DialException {
-        return Heartbeat.on(builder(address).executor(reports).build(), HEARTBEAT);
+        return open(address, builder -> builder.executor(reports));
     }
 
-    private NettyChannelBuilder builder(String address) throws DialException {
+    private ManagedChannel open(String address, Consumer<NettyChannelBuilder> more) throws DialException {
+        var opened = new CompletableFuture<ManagedChannel>();
+        NettyChannelBuilder builder = builder(address, () -> opened.join().shutdown());
+        more.accept(builder);
+        opened.complete(builder.build());
+        return Heartbeat.on(opened.join(), HEARTBEAT);
+    }
+
+    /** @param giveUp ends the channel */
+    private NettyChannelBuilder builder(String address, Runnable giveUp) throws DialException {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address, settings.port())
                 .maxInboundMessageSize(messageBytesMax)
                 .withOption(
@@ -87,9 +102,7 @@ final class NetworkDialer implements Dialer {
             TlsContexts.Made tls = contexts.of(credentials);
             if (credentials != null) {
                 login(credentials); // says now what is wrong with the files
-                if (tls.hasAuthority()) { // also without a password: there may be one later
-                    builder.intercept(new Login(credentials));
-                }
+                builder.intercept(new Login(source, credentials.name(), tls.authority(), giveUp));
             }
             return builder.sslContext(tls.context());
         } catch (IllegalArgumentException | SSLException e) {
@@ -127,12 +140,21 @@ final class NetworkDialer implements Dialer {
         return ConnectionProblem.of(address, settings, status);
     }
 
-    /** Sends name and password, or the token, with each call. */
+    /**
+     * Sends name and password, or the token, with each call. When the credentials have another CA certificate than the one that the backend
+     * was checked against, it sends nothing and gives up the channel.
+     */
     private static final class Login extends CallCredentials implements ClientInterceptor {
-        private final Credentials credentials;
+        private final CredentialSource source;
+        private final String name;
+        private final Optional<String> authority;
+        private final Runnable giveUp;
 
-        Login(Credentials credentials) {
-            this.credentials = credentials;
+        Login(CredentialSource source, String name, Optional<String> authority, Runnable giveUp) {
+            this.source = source;
+            this.name = name;
+            this.authority = authority;
+            this.giveUp = giveUp;
         }
 
         @Override
@@ -143,7 +165,14 @@ final class NetworkDialer implements Dialer {
         @Override
         public void applyRequestMetadata(RequestInfo request, Executor executor, MetadataApplier applier) {
             try {
-                applier.apply(login(credentials));
+                Credentials now = source.named(name);
+                Metadata login = login(now);
+                if (now.files().apply("ca.crt").map(CredentialFile::text).equals(authority)) {
+                    applier.apply(login);
+                } else {
+                    applier.fail(Status.UNAVAILABLE.withDescription(Dialer.NEW_AUTHORITY));
+                    giveUp.run();
+                }
             } catch (CredentialsException e) {
                 applier.fail(Status.UNAUTHENTICATED.withDescription(e.getMessage()));
             }

@@ -21,9 +21,13 @@ final class TlsContexts {
 
     /**
      * @param files the texts that it was made of; to compare them is cheaper than to parse them
-     * @param hasAuthority whether only the credentials' own {@code ca.crt} is trusted
      */
-    record Made(List<Optional<String>> files, boolean hasAuthority, SslContext context) {}
+    record Made(List<Optional<String>> files, SslContext context) {
+        /** The text of {@code ca.crt}, if only that is trusted. */
+        Optional<String> authority() {
+            return files.isEmpty() ? Optional.empty() : files.getFirst();
+        }
+    }
 
     /** @param credentials null for none */
     Made of(@Nullable Credentials credentials) throws SSLException {
@@ -36,7 +40,7 @@ final class TlsContexts {
         Made present = made.get(name);
         if (present == null || !present.files().equals(files)) {
             Tls tls = credentials == null ? Tls.DEFAULT : credentials.tls();
-            present = new Made(files, !tls.trusted().isEmpty(), context(tls));
+            present = new Made(files, context(tls));
             made.put(name, present);
         }
         return present;

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.target.AdapterAccess;
 import java.io.IOException;
 import java.net.URI;
@@ -24,7 +25,7 @@ class ListedAccessTest {
                         List.of("Core.example.org:5000", "*.edge.example", "192.0.2.0/25:443", "[2001:db8::]/32"),
                         List.of("/srv/git/one.git", "https://git.example.org/edge/*"),
                         List.of("netbox", "cluster-*")),
-                folder);
+                CredentialSource.below(folder));
     }
 
     private interface Check {
@@ -78,6 +79,6 @@ class ListedAccessTest {
         Files.createDirectory(folder.resolve("cluster-1"));
         Files.createDirectory(folder.resolve("other"));
 
-        assertThat(passes(() -> access().credentials(name))).isEqualTo(isAllowed);
+        assertThat(passes(() -> access().login(name))).isEqualTo(isAllowed);
     }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.gnmi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
@@ -134,6 +135,29 @@ class ConnectionTest {
     }
 
     @Test
+    void backendGetsNoPasswordOnceTheCredentialsTrustAnotherAuthority() throws Exception {
+        startSecured();
+        credentials("ca.crt", Files.readString(ofDevice.certificate()));
+        credentials("tls.crt", Files.readString(ofServer.certificate()));
+        credentials("tls.key", Files.readString(ofServer.key()));
+        connect(List.of("127.0.0.1"), secured());
+        await().until(() -> backend.session() > 0);
+
+        credentials("ca.crt", Files.readString(ofServer.certificate()));
+        credentials("username", "admin");
+        credentials("password", "secret");
+
+        org.assertj.core.api.Assertions.assertThatExceptionOfType(BackendUnavailableException.class)
+                .isThrownBy(() -> backend.set(NOTHING));
+        await().untilAsserted(() -> assertThat(backend.problem()).contains("signed by nobody whom this server trusts"));
+
+        credentials("ca.crt", Files.readString(ofDevice.certificate()));
+
+        await().until(() -> backend.session() > 0);
+        backend.set(NOTHING);
+    }
+
+    @Test
     void backendOfAnUnknownAuthorityIsNotTrusted() throws Exception {
         startSecured();
         credentials("ca.crt", Files.readString(ofServer.certificate()));
@@ -250,7 +274,7 @@ class ConnectionTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED);
-        backend = new GnmiConnector(folder, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+        backend = new GnmiConnector(CredentialSource.below(folder), 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.BackendChange;
@@ -111,7 +112,7 @@ class GnmiBackendTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED);
-        backend = new GnmiConnector(java.nio.file.Path.of("none"), 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+        backend = new GnmiConnector(CredentialSource.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.ChangeFeed;
 import dev.trimtab.core.target.Targets;
@@ -20,7 +22,8 @@ final class NoAdapters {
                     new Targets(new ChangeFeed(16)),
                     ConfigStore.inMemory(),
                     0,
-                    Path.of("none"),
+                    CredentialSource.NONE,
+                    DataKey.random(),
                     () -> {}));
 
     private NoAdapters() {}

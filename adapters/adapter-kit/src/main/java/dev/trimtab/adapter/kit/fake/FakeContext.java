@@ -114,6 +114,7 @@ public final class FakeContext implements AdapterContext {
             }
 
             @Override
+            @Deprecated
             public Path credentials(String name) throws BackendRefusedException {
                 require(name);
                 Path credentials = folder.resolve("credentials").resolve(name);

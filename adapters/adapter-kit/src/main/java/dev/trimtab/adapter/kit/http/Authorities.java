@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -50,16 +51,20 @@ public final class Authorities {
      */
     public static Authorities ofCredentials(Path folder) {
         var credentials = Credentials.in(folder);
-        Tls tls = credentials.tls();
+        return renewing(() -> credentials);
+    }
+
+    static Authorities renewing(Supplier<Credentials> credentials) {
+        Tls tls = credentials.get().tls();
         CertifiedKey own = tls.own();
         return new Authorities(own == null ? null : renewing(credentials, own), tls.trustManagers());
     }
 
-    private static KeyManager[] renewing(Credentials credentials, CertifiedKey first) {
+    private static KeyManager[] renewing(Supplier<Credentials> credentials, CertifiedKey first) {
         var last = new AtomicReference<>(first);
         return Tls.renewing(() -> {
             try {
-                last.set(credentials.certifiedKey());
+                last.set(credentials.get().certifiedKey());
             } catch (CredentialsException e) {
                 log.atWarn().addKeyValue("reason", e.getMessage()).log("the previous client certificate stays in use");
             }

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.connections.Credentials;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.SelfSignedCertificate;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -124,6 +125,23 @@ class AuthoritiesTest {
             assertThat(answer.header("serial"))
                     .contains(other.cert().getSerialNumber().toString());
             assertThat(answer.header("etag")).contains("7");
+        }
+    }
+
+    @Test
+    void sessionFollowsTheAuthorityOfItsCredentials() throws Exception {
+        var right = Credentials.of(
+                "lab", Map.of("ca.crt", Files.readString(own.certificate().toPath())));
+        var wrong = Credentials.of(
+                "lab", Map.of("ca.crt", Files.readString(other.certificate().toPath())));
+        URI uri = URI.create("https://localhost:" + system.getAddress().getPort() + "/");
+
+        try (var session = new HttpSession(HttpPatience.defaults())) {
+            assertThat(session.client(right).send("GET", uri, null).status()).isEqualTo(200);
+            assertThat(session.client(right)).isSameAs(session.client(right));
+            assertThatExceptionOfType(BackendUnavailableException.class)
+                    .isThrownBy(() -> session.client(wrong).send("GET", uri, null));
+            assertThat(session.client(right).send("GET", uri, null).status()).isEqualTo(200);
         }
     }
 

@@ -1,0 +1,75 @@
+import { Component, inject, resource, signal } from '@angular/core';
+import { Router } from '@angular/router';
+import { Basket } from '../../api/basket';
+import { Operation } from '../../api/change-sets';
+import { Configurations } from '../../api/configurations';
+import { child, formatPath, parsePath } from '../../model/path';
+import { Attempt } from '../../ui/attempt';
+import { Empty } from '../../ui/empty';
+import { Pill } from '../../ui/pill';
+import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
+import { CredentialsForm, Draft } from './credentials-form';
+
+interface Stored {
+  name: string;
+  description?: string;
+  state?: { file?: string[]; 'hidden-by-folder'?: boolean };
+}
+
+const ALL = parsePath('/system/credentials');
+const pathOf = (name: string) => formatPath(child(ALL, 'credential', { name }));
+
+/** The credentials in the store. They can be replaced, and never read. */
+@Component({
+  selector: 'tt-credentials',
+  imports: [CredentialsForm, Empty, Pill, ProblemNote],
+  templateUrl: './credentials.html',
+  styles: `
+    .card,
+    tt-problem {
+      margin-top: 16px;
+    }
+  `,
+})
+export class CredentialsPage {
+  private readonly api = inject(Configurations);
+  private readonly basket = inject(Basket);
+  private readonly router = inject(Router);
+  protected readonly attempt = new Attempt();
+  protected readonly draft = signal<Draft | undefined>(undefined);
+  protected readonly all = resource({
+    loader: async () => {
+      const found = (await this.api.find('system', ALL, { content: 'all' })) as { credential?: Stored[] } | undefined;
+      return (found?.credential ?? []).toSorted((a, b) => a.name.localeCompare(b.name));
+    },
+  });
+
+  constructor() {
+    refresh(() => this.all.reload());
+  }
+
+  protected filesOf(one: Stored): string[] {
+    return (one.state?.file ?? []).toSorted();
+  }
+
+  protected edit(one: Stored = { name: '', state: { file: ['username', 'password'] } }): void {
+    this.draft.set({ name: one.name, description: one.description ?? '', files: this.filesOf(one).map(name => ({ name, text: '' })) });
+  }
+
+  protected store({ name, description, files }: Draft): Promise<void> {
+    const value = { ...(description ? { description } : {}), files: Object.fromEntries(files.map(file => [file.name, file.text])) };
+    return this.review({ operation: 'replace', target: 'system', path: pathOf(name), value });
+  }
+
+  protected remove({ name }: Stored): Promise<void> {
+    return this.review({ operation: 'delete', target: 'system', path: pathOf(name) });
+  }
+
+  private async review(operation: Operation): Promise<void> {
+    await this.attempt.run(async () => {
+      await this.basket.add([operation]);
+      await this.router.navigate(['/changes']);
+    });
+  }
+}
