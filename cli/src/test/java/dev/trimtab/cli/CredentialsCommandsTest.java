@@ -52,11 +52,11 @@ class CredentialsCommandsTest {
                         "password");
 
         assertThat(server.last().line())
-                .startsWith("PATCH /api/v1/targets/system/data?")
+                .startsWith("PUT /api/v1/targets/system/data?")
                 .contains("lab")
                 .doesNotContain("swordfish");
         assertThat(server.last().body().replace('"', '\''))
-                .isEqualTo("{'files':{'tls.crt':'one\\n','ca.crt':'two','username':'ops','password':'swordfish'}}");
+                .isEqualTo("{'tls.crt':'one\\n','ca.crt':'two','username':'ops','password':'swordfish'}");
     }
 
     @ParameterizedTest

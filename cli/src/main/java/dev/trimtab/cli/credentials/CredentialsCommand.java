@@ -30,11 +30,12 @@ public final class CredentialsCommand implements Callable<Integer> {
                 .addSubcommand(new CredentialsRemoveCommand(terminal));
     }
 
-    static ApiRequest request(String method, String name) {
+    /** @param below the path from their entry on */
+    static ApiRequest request(String method, String name, String below) {
         if (!name.matches("[a-zA-Z0-9_.\\-]+")) {
             throw new WrongInputException("credentials have a name of letters, digits, _, - and dots, such as lab-1");
         }
-        return ResourceUrls.data(method, "system", new ConfigPath(LIST + "[name=" + name + "]"));
+        return ResourceUrls.data(method, "system", new ConfigPath(LIST + "[name=" + name + "]" + below));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.trimtab.cli.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.common.ExitCode;
@@ -10,6 +11,7 @@ import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.RefusedException;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -35,17 +37,28 @@ final class CredentialsListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            JsonNode document = api.send(ResourceUrls.data("GET", "system", new ConfigPath("/system/credentials"))
-                            .query("content", "all"))
-                    .body();
+            JsonNode document = read(api);
             output.print(document, () -> lines(document.path("credential")));
             return ExitCode.OK;
         }
     }
 
+    private static JsonNode read(ApiClient api) throws IOException {
+        try {
+            return api.send(ResourceUrls.data("GET", "system", new ConfigPath("/system/credentials"))
+                            .query("content", "all"))
+                    .body();
+        } catch (RefusedException e) {
+            if (e.problem().status() != 404) {
+                throw e;
+            }
+            return JsonNodeFactory.instance.objectNode();
+        }
+    }
+
     private static List<String> lines(JsonNode credentials) {
         if (credentials.isEmpty()) {
-            return List.of("no credentials are stored");
+            return List.of("no credentials are stored, or you may see none");
         }
         var table = new Table(List.of("name", "files", "description"));
         credentials

@@ -34,7 +34,7 @@ final class CredentialsRemoveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            return output.make(api, CredentialsCommand.request("DELETE", name), options);
+            return output.make(api, CredentialsCommand.request("DELETE", name, ""), options);
         }
     }
 }

@@ -64,13 +64,16 @@ final class CredentialsSetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ApiRequest request = CredentialsCommand.request("PATCH", name);
-        ObjectNode entry = JsonNodeFactory.instance.objectNode().set("files", files());
-        if (!description.isEmpty()) {
-            entry.put("description", description);
-        }
+        // Without a new description, the one that is there stays.
+        ApiRequest request = CredentialsCommand.request("PUT", name, description.isEmpty() ? "/files" : "");
+        ObjectNode body = description.isEmpty()
+                ? files()
+                : JsonNodeFactory.instance
+                        .objectNode()
+                        .put("description", description)
+                        .set("files", files());
         try (ApiClient api = server.connect()) {
-            return output.make(api, request.body(entry), options);
+            return output.make(api, request.body(body), options);
         }
     }
 

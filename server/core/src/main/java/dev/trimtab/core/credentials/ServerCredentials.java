@@ -1,10 +1,13 @@
 package dev.trimtab.core.credentials;
 
+import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.Targets;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The credentials of a server: its folders, and those in the store. A folder wins, and the files of the two are never mixed. Thread-safe. */
 public final class ServerCredentials implements CredentialSource {
@@ -28,6 +31,22 @@ public final class ServerCredentials implements CredentialSource {
                 .map(text -> Credentials.of(name, CredentialList.files(text)))
                 .orElseThrow(() -> new CredentialsException("the server's folder of credentials has no folder '" + name
                         + "', and none of that name are stored"));
+    }
+
+    /** The files of stored credentials that are in use and have a name of certificates, each by {@code NAME/FILE}. */
+    public Map<String, CredentialFile> storedCertificates() {
+        var list = CredentialList.committed(targets);
+        Map<String, CredentialFile> found = new HashMap<>();
+        for (String name : list.names()) {
+            Map<String, String> files = Credentials.hasFolder(folders, name)
+                    ? Map.of()
+                    : CredentialList.files(list.text(name).orElseThrow());
+            files.keySet().stream()
+                    .filter(file -> file.endsWith(".crt") || file.endsWith(".pem"))
+                    .forEach(file -> found.put(
+                            name + "/" + file, Credentials.of(name, files).require(file)));
+        }
+        return found;
     }
 
     @Override

@@ -1,0 +1,40 @@
+package dev.trimtab.app.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.core.credentials.ServerCredentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerCredentialsTest {
+    private static final String LAB =
+            "/api/v1/targets/system/data?path=/system/credentials/credential%5Bname=lab%5D/files";
+
+    @Test
+    void anAnswerKeepsItsFilesTogetherAndAFolderTakesThePlaceOfAll(@TempDir Path folder) throws IOException {
+        try (RestFixture rest = AllFeatures.rest(folder)) {
+            var source = new ServerCredentials(folder, rest.platform.targets());
+            assertThatThrownBy(() -> source.named("lab")).hasMessageContaining("none of that name are stored");
+            rest.put(LAB, "{\"ca.crt\": \"one\", \"token\": \"first\"}");
+            Credentials first = source.named("lab");
+
+            rest.put(LAB, "{\"ca.crt\": \"two\", \"token\": \"second\"}");
+
+            assertThat(first.text("token")).isEqualTo("first");
+            assertThat(source.named("lab").text("token")).isEqualTo("second");
+            assertThat(source.storedCertificates()).containsOnlyKeys("lab/ca.crt");
+            assertThatThrownBy(() -> source.folder("lab")).hasMessageContaining("reads only folders");
+
+            Files.createDirectory(folder.resolve("lab"));
+
+            assertThat(source.named("lab").has("token")).isFalse();
+            assertThat(source.storedCertificates()).isEmpty();
+        }
+    }
+}
