@@ -26,7 +26,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** The list {@code /system/credentials/credential} in one configuration of {@code system}. It parses only what is asked for. */
 final class CredentialList {
-    private static final Path CONTAINER = Path.parse("/system/credentials");
+    static final Path CONTAINER = Path.parse("/system/credentials");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final QName list;

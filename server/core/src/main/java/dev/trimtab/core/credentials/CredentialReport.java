@@ -19,6 +19,7 @@ public final class CredentialReport {
     private final Targets targets;
     private final InstantSource clock;
     private Map<String, Reported> reported = Map.of();
+    private boolean isFirst = true;
 
     private record Reported(String text, boolean isHidden) {
         /** Leaves out the files. */
@@ -40,6 +41,9 @@ public final class CredentialReport {
         var list = CredentialList.committed(targets);
         Map<String, Reported> now = new HashMap<>();
         List<Edit> edits = new ArrayList<>();
+        if (isFirst) { // this node may have led before
+            edits.add(new Edit.Delete(CredentialList.CONTAINER, "{}"));
+        }
         for (String name : list.names()) {
             var state = new Reported(list.text(name).orElseThrow(), Credentials.hasFolder(folders, name));
             now.put(name, state);
@@ -54,6 +58,7 @@ public final class CredentialReport {
             targets.report(TargetId.SYSTEM, edits, clock.instant());
         }
         reported = now;
+        isFirst = false;
     }
 
     private static List<Edit> edits(String name, Reported state) {
