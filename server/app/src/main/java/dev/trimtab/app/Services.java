@@ -22,6 +22,7 @@ import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.backup.ScheduledBackups;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.credentials.ServerCredentials;
 import dev.trimtab.core.southbound.Southbound;
 import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.core.target.ModelReport;
@@ -90,7 +91,8 @@ final class Services implements AutoCloseable {
                             targets,
                             store,
                             store.generation(),
-                            config.credentials(),
+                            credentials(),
+                            store.key(),
                             store::confirmLeadership)));
             Southbound southbound = southbound(host, node);
             standby.plugins().start(report);
@@ -114,9 +116,13 @@ final class Services implements AutoCloseable {
         return features.all();
     }
 
+    private CredentialSource credentials() {
+        return new ServerCredentials(config.credentials(), targets);
+    }
+
     private Southbound southbound(AdapterHost host, Host node) {
         var connector = new GnmiConnector(
-                config.credentials(),
+                credentials(),
                 config.limits().messageBytesMax(),
                 host,
                 target -> targets.find(target).map(TargetView::model));
@@ -160,7 +166,7 @@ final class Services implements AutoCloseable {
                 Identities.of(
                         store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, standby.audit(), clock),
                 oidc.map(OpenIdConnect::signIns),
-                CredentialSource.below(config.credentials()),
+                credentials(),
                 standby.library(),
                 node.memory(),
                 standby.supervisor(),

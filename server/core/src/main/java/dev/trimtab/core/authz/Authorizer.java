@@ -22,6 +22,10 @@ public interface Authorizer {
      * @param root of the target's model; of one without secrets nobody has to say who may read them
      */
     default Visibility visibility(PolicyDecision decision, Principal principal, TargetId target, SchemaNode root) {
+        // The secrets of the server itself are credentials, which no role reads back (ADR 97).
+        if (target.equals(TargetId.SYSTEM)) {
+            return decision.visibility(PolicyDecision.NOTHING);
+        }
         return decision.visibility(
                 root.hasSecrets() ? decide(principal, Action.REVEAL, target) : PolicyDecision.EVERYTHING);
     }

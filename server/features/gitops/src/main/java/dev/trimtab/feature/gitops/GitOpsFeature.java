@@ -35,10 +35,9 @@ public final class GitOpsFeature implements Feature {
     /**
      * Makes Git the owner of what the settings give it.
      *
-     * @param credentials has the folders of credentials
      * @param clones gets a cache of each repository
      */
-    public GitOpsFeature(Platform platform, UnrestoredTargets unrestored, Path credentials, Path clones) {
+    public GitOpsFeature(Platform platform, UnrestoredTargets unrestored, Path clones) {
         this.platform = platform;
         var services = new Services(
                 platform.store(),
@@ -51,7 +50,7 @@ public final class GitOpsFeature implements Feature {
                 new SealingKeys(platform.store()),
                 new RolloutProgress(platform::unfinishedWork),
                 unrestored,
-                credentials,
+                platform.logins(),
                 clones,
                 platform.clock());
         gitOps =

@@ -1,7 +1,6 @@
 package dev.trimtab.feature.gitops.control;
 
 import dev.trimtab.api.policy.RestoredBindings;
-import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
@@ -219,8 +218,7 @@ public final class GitOps implements Ownership, AutoCloseable {
 
     private Optional<String> webhookSecret(String folder) {
         try {
-            String secret =
-                    CredentialSource.below(services.credentials()).named(folder).text("webhook-secret");
+            String secret = services.credentials().named(folder).text("webhook-secret");
             return Optional.of(secret).filter(text -> !text.isEmpty());
         } catch (CredentialsException _) {
             return Optional.empty();

@@ -2,6 +2,7 @@ package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.southbound.UnrestoredTargets;
@@ -22,7 +23,6 @@ import java.util.List;
 /**
  * What the work with repositories needs of the server.
  *
- * @param credentials has the folders of credentials
  * @param clones has a cache of each repository
  */
 public record Services(
@@ -35,7 +35,7 @@ public record Services(
         SealingKeys keys,
         RolloutProgress rollouts,
         UnrestoredTargets unrestored,
-        Path credentials,
+        CredentialSource credentials,
         Path clones,
         InstantSource clock) {
     Observer observer() {
