@@ -88,7 +88,7 @@ final class Standby implements AutoCloseable {
                             .withOperationsMax(config.limits().setOperationsMax())
                             .withModels(config.limits().models())));
             transactions.follow(checkpoints, () -> held.get());
- parts.keep(new LogLevels(targets));
+            parts.keep(new LogLevels(targets));
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;

@@ -1,42 +1,13 @@
 package dev.trimtab.conformance;
 
-import dev.trimtab.fixtures.demo.Clients;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Base64;
-import org.junit.jupiter.api.BeforeAll;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import dev.trimtab.codec.GnmiPaths;
-import java.net.http.HttpClient;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.grpc.ManagedChannel;
-import java.util.Map;
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
-import org.junit.jupiter.api.MethodOrderer;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import dev.trimtab.fixtures.server.ServerProcess;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
@@ -45,16 +16,45 @@ import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
 import dev.trimtab.proto.gnmi.SubscriptionMode;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
-import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import dev.trimtab.testing.Jars;
-
-import org.junit.jupiter.api.TestInstance;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
-import java.nio.file.Path;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One user takes all that they can get of one resource, of a server with a heap of 256 MB. Another user is still served. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,7 +65,8 @@ class GreedyUsersTest {
             "module kv { namespace urn:kv; prefix kv; list e { key k; leaf k { type string; } leaf v { type string; } } }";
     private static final String ACME = "/kv/v1.0.x/acme/e";
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<ManagedChannel> channels = new ArrayList<>();
     private Path folder;
     private ServerProcess server;
@@ -79,9 +80,17 @@ class GreedyUsersTest {
         folder = temporary;
         start();
         try (var admin = new Clients(server)) {
-            write(admin, "PUT", "/api/v1/models/kv/1.0.0", "{'source': [{'file-name': 'kv.yang', 'implemented': true, 'text': '" + YANG + "'}]}");
+            write(
+                    admin,
+                    "PUT",
+                    "/api/v1/models/kv/1.0.0",
+                    "{'source': [{'file-name': 'kv.yang', 'implemented': true, 'text': '" + YANG + "'}]}");
             for (String target : List.of("acme", "other")) {
-                write(admin, "POST", "/api/v1/targets", "{'name': '" + target + "', 'model': 'kv', 'version': '1.0.0'}");
+                write(
+                        admin,
+                        "POST",
+                        "/api/v1/targets",
+                        "{'name': '" + target + "', 'model': 'kv', 'version': '1.0.0'}");
             }
             writer = account(admin, "writer", "operator@acme");
             reader = account(admin, "reader", "reader@acme");
@@ -92,7 +101,7 @@ class GreedyUsersTest {
     private void start() {
         var command = new ArrayList<>(Jars.command("server/app/target/trimtab-server.jar", "256m"));
         command.remove("-XX:TieredStopAtLevel=1"); // encryption is ten times slower with it
- command.addAll(1, List.of("-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
+        command.addAll(1, List.of("-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
         server = ServerProcess.start(command, folder, Map.of());
     }
 
@@ -117,8 +126,13 @@ class GreedyUsersTest {
     }
 
     private double openBytes() throws IOException, InterruptedException {
-        String basic = Base64.getEncoder().encodeToString(("admin:" + server.password()).getBytes(StandardCharsets.UTF_8));
-        return http.send(request("", "GET", "/metrics", "").setHeader("Authorization", "Basic " + basic).build(), HttpResponse.BodyHandlers.ofString())
+        String basic =
+                Base64.getEncoder().encodeToString(("admin:" + server.password()).getBytes(StandardCharsets.UTF_8));
+        return http.send(
+                        request("", "GET", "/metrics", "")
+                                .setHeader("Authorization", "Basic " + basic)
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
                 .body()
                 .lines()
                 .filter(line -> line.startsWith("trimtab_open_request_bytes "))
@@ -142,12 +156,14 @@ class GreedyUsersTest {
     }
 
     private HttpResponse<String> send(String token, String method, String path, String body) {
-        return http.sendAsync(request(token, method, path, body).build(), HttpResponse.BodyHandlers.ofString()).join();
+        return http.sendAsync(request(token, method, path, body).build(), HttpResponse.BodyHandlers.ofString())
+                .join();
     }
 
     /** The statuses of the same request, sent by four clients at once. */
     private List<Integer> sendMany(String token, String method, String path) {
-        return Stream.generate(() -> http.sendAsync(request(token, method, path, "").build(), HttpResponse.BodyHandlers.discarding()))
+        return Stream.generate(() -> http.sendAsync(
+                        request(token, method, path, "").build(), HttpResponse.BodyHandlers.discarding()))
                 .limit(4)
                 .toList()
                 .stream()
@@ -206,7 +222,9 @@ class GreedyUsersTest {
         String url = "/kv/v1.0.x/other/e/k" + served++;
         assertThat(send(other, "PUT", url, "{'v': 'new'}").statusCode()).isEqualTo(201);
         assertThat(send(other, "GET", url, "").body()).contains("new");
-        assertThat(subscribe(channel(other), List.of(subscription("other", Stream.of("/e")))).join().isOk())
+        assertThat(subscribe(channel(other), List.of(subscription("other", Stream.of("/e"))))
+                        .join()
+                        .isOk())
                 .isTrue();
     }
 
@@ -224,9 +242,13 @@ class GreedyUsersTest {
     }
 
     private HttpResponse<String> patch(String prefix, int entries) {
-        return send(writer, "PATCH", "/kv/v1.0.x/acme", IntStream.range(0, entries)
-                .mapToObj(i -> "{'k': '" + prefix + "-" + i + "', 'v': 'v" + i + "'}")
-                .collect(Collectors.joining(",", "{'e': [", "]}")));
+        return send(
+                writer,
+                "PATCH",
+                "/kv/v1.0.x/acme",
+                IntStream.range(0, entries)
+                        .mapToObj(i -> "{'k': '" + prefix + "-" + i + "', 'v': 'v" + i + "'}")
+                        .collect(Collectors.joining(",", "{'e': [", "]}")));
     }
 
     private void fillWithText() {
@@ -239,7 +261,8 @@ class GreedyUsersTest {
 
     private void subscribeUntilRefused(SubscribeRequest request) {
         Channel channel = channel(reader);
-        Status refusal = Stream.generate(() -> subscribe(channel, List.of(request)).join())
+        Status refusal = Stream.generate(
+                        () -> subscribe(channel, List.of(request)).join())
                 .limit(5000)
                 .filter(status -> !status.isOk())
                 .findFirst()
@@ -252,9 +275,12 @@ class GreedyUsersTest {
     void overwrittenValuesAreNotKept() {
         for (int i = 0; i < 150; i++) {
             assertThat(put("one", 1_000_000 + i).statusCode()).isBetween(200, 204);
-            subscribe(channel(reader), List.of(subscription("acme", Stream.of("/e[k=none]")))).join();
+            subscribe(channel(reader), List.of(subscription("acme", Stream.of("/e[k=none]"))))
+                    .join();
         }
-        assertThat(sendMany(reader, "GET", "/api/v1/transactions?limit=500")).isSubsetOf(200, 429).contains(200);
+        assertThat(sendMany(reader, "GET", "/api/v1/transactions?limit=500"))
+                .isSubsetOf(200, 429)
+                .contains(200);
         assertOthersAreServed();
 
         server.kill();
@@ -290,7 +316,8 @@ class GreedyUsersTest {
     @Order(4)
     void callsThatNeverSendAnything() {
         Channel channel = channel(reader);
-        var calls = Stream.generate(() -> subscribe(channel, List.of())).limit(4000).toList();
+        var calls =
+                Stream.generate(() -> subscribe(channel, List.of())).limit(4000).toList();
 
         assertThat(calls.getLast().join().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertOthersAreServed();
@@ -338,10 +365,12 @@ class GreedyUsersTest {
                     .hasMessageContaining("smaller parts");
         }
         for (String path : List.of("/blame", "/diff?from=1")) {
-            assertThat(send(reader, "GET", "/api/v1/targets/acme" + path, "").statusCode()).as(path).isEqualTo(429);
+            assertThat(send(reader, "GET", "/api/v1/targets/acme" + path, "").statusCode())
+                    .as(path)
+                    .isEqualTo(429);
         }
         assertThat(send(reader, "POST", "/api/v1/export", "{}").statusCode()).isEqualTo(429);
- assertThat(sendMany(reader, "GET", ACME + "?limit=100")).containsOnly(200);
+        assertThat(sendMany(reader, "GET", ACME + "?limit=100")).containsOnly(200);
         assertThat(sendMany(writer, "DELETE", ACME)).containsOnly(429);
         assertOthersAreServed();
     }
@@ -349,12 +378,18 @@ class GreedyUsersTest {
     @Test
     @Order(8)
     void changeSets() {
-        String operations = "{'operations': [{'operation': 'update', 'target': 'acme', 'path': '/e[k=a]/v', 'value': '" + "x".repeat(500_000) + "'}]}";
+        String operations = "{'operations': [{'operation': 'update', 'target': 'acme', 'path': '/e[k=a]/v', 'value': '"
+                + "x".repeat(500_000) + "'}]}";
 
         assertThat(fill(_ -> {
-            HttpResponse<String> begun = send(writer, "POST", "/api/v1/change-sets", "{}");
-            return begun.headers().firstValue("Location").map(url -> send(writer, "POST", url + "/operations", operations)).orElse(begun);
-        }).statusCode()).isEqualTo(409);
+                            HttpResponse<String> begun = send(writer, "POST", "/api/v1/change-sets", "{}");
+                            return begun.headers()
+                                    .firstValue("Location")
+                                    .map(url -> send(writer, "POST", url + "/operations", operations))
+                                    .orElse(begun);
+                        })
+                        .statusCode())
+                .isEqualTo(409);
         assertOthersAreServed();
     }
 
@@ -373,12 +408,14 @@ class GreedyUsersTest {
         HttpResponse<String> refusal = fill(batch -> patch("small" + batch, 150));
 
         assertThat(refusal.body()).contains("filled the server's memory");
-        assertThat(subscribe(channel(reader), List.of(subscription("acme", Stream.of("/e[k=*]/v")))).join().getCode())
+        assertThat(subscribe(channel(reader), List.of(subscription("acme", Stream.of("/e[k=*]/v"))))
+                        .join()
+                        .getCode())
                 .isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertOthersAreServed();
- 
-server.kill();
-start();
-assertOthersAreServed();
-}
+
+        server.kill();
+        start();
+        assertOthersAreServed();
+    }
 }

@@ -1,10 +1,10 @@
 package dev.trimtab.api.gnmi;
 
-import java.util.Optional;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import io.grpc.Context;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Who sent the RPC that is being answered. */

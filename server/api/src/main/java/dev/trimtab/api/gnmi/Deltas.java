@@ -21,7 +21,7 @@ final class Deltas {
         }
         int slot = (int) (change.sequence() % HELD);
         WeakReference<Held> kept = ring.get(slot);
- Held held = kept == null ? null : kept.get();
+        Held held = kept == null ? null : kept.get();
         if (held == null || held.sequence() != change.sequence()) {
             held = new Held(change.sequence(), Delta.of(change));
             ring.set(slot, new WeakReference<>(held));

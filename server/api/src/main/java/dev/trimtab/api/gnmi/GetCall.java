@@ -94,7 +94,7 @@ final class GetCall {
             Function<Path, Reading> readings, List<Path> asked, List<dev.trimtab.model.Path> absolute) {
         var answer = GetResponse.newBuilder();
         long bytes = 0;
- var memory = new AnswerMemory(WorkingMemory.current());
+        var memory = new AnswerMemory(WorkingMemory.current());
         @Nullable FailureException worst = null;
         for (int i = 0; i < asked.size(); i++) {
             try {
@@ -104,9 +104,9 @@ final class GetCall {
                 answer.addNotification(next);
             } catch (FailureException e) {
                 if (e.failure() instanceof Failure.Throttled) {
- throw e;
- }
- worst = worst == null || severity(e) > severity(worst) ? e : worst;
+                    throw e;
+                }
+                worst = worst == null || severity(e) > severity(worst) ? e : worst;
             }
         }
         if (worst != null) {

@@ -73,7 +73,7 @@ public final class GnmiServer implements AutoCloseable {
                         GrpcServers.service(one),
                         memory,
                         new CallMemory(services.memory()),
- new RevisionMetadata(),
+                        new RevisionMetadata(),
                         new AuthInterceptor(authenticator),
                         new CallObserver(services.instruments())))
                 .toList();

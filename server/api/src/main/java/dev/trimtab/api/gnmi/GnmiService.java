@@ -37,7 +37,7 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
                 settings.stallMax(),
                 new Deltas(),
                 new Shares("subscriptions", settings.subscriptionsMax()),
- services.memory());
+                services.memory());
     }
 
     /** Subscriptions that are being answered. */

@@ -67,8 +67,8 @@ final class Notifications {
         if (next.getUpdateCount() > 0 || next.getDeleteCount() > 0) {
             outbox.send(next.build(), extensions);
             next = fresh();
- bytes = 0;
- outbox.awaitRoom();
+            bytes = 0;
+            outbox.awaitRoom();
         }
     }
 }

@@ -19,17 +19,16 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Used by the stream's one thread.
  */
 final class Outbox {
-    
 
     private final ServerCallStreamObserver<SubscribeResponse> observer;
     private final Duration stallMax;
- private final OpenRequest memory;
+    private final OpenRequest memory;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ready = lock.newCondition();
 
     /** To be made before the call's method returns: gRPC takes handlers only until then. */
     Outbox(ServerCallStreamObserver<SubscribeResponse> observer, Duration stallMax, OpenRequest memory) {
- this.memory = memory;
+        this.memory = memory;
         this.observer = observer;
         this.stallMax = stallMax;
         observer.setOnReadyHandler(this::onReady);
@@ -46,8 +45,8 @@ final class Outbox {
 
     /** Sends at once; {@link #awaitRoom} comes before the next one. */
     void send(Notification notification, List<Extension> extensions) {
- send(SubscribeResponse.newBuilder()
-.setUpdate(notification)
+        send(SubscribeResponse.newBuilder()
+                .setUpdate(notification)
                 .addAllExtension(extensions)
                 .build());
     }

@@ -1,8 +1,5 @@
 package dev.trimtab.api.gnmi;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiValues;
 import dev.trimtab.core.read.VisibleTarget;
@@ -16,6 +13,9 @@ import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -45,7 +45,10 @@ record Reading(
             return Notification.newBuilder()
                     .setTimestamp(time)
                     .setPrefix(asked)
-                    .addUpdate(memory.counted(Update.newBuilder().setPath(path).setVal(value(first, memory)).build()))
+                    .addUpdate(memory.counted(Update.newBuilder()
+                            .setPath(path)
+                            .setVal(value(first, memory))
+                            .build()))
                     .build();
         }
         var notification = Notification.newBuilder().setTimestamp(time).setPrefix(prefix);
@@ -75,9 +78,15 @@ record Reading(
             target.leaves(
                     match,
                     options,
-                    (path, _, value) -> notification.addUpdate(memory.counted(Update.newBuilder().setPath(GnmiPaths.encode(path, origin)).setVal(GnmiValues.encode(value)).build())));
+                    (path, _, value) -> notification.addUpdate(memory.counted(Update.newBuilder()
+                            .setPath(GnmiPaths.encode(path, origin))
+                            .setVal(GnmiValues.encode(value))
+                            .build())));
         } else {
-            notification.addUpdate(memory.counted(Update.newBuilder().setPath(GnmiPaths.encode(match.instance().path(), origin)).setVal(value(match, memory)).build()));
+            notification.addUpdate(memory.counted(Update.newBuilder()
+                    .setPath(GnmiPaths.encode(match.instance().path(), origin))
+                    .setVal(value(match, memory))
+                    .build()));
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.trimtab.api.gnmi;
 
-import org.jspecify.annotations.Nullable;
 import dev.trimtab.core.memory.Shares;
-import dev.trimtab.model.Value;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When a subscription is due, and what changed since it last was.
@@ -18,17 +18,17 @@ import java.util.Map;
 final class Sampler {
     private static final long LEAF_BYTES = 400;
 
- private final Shares.Lease held;
- private final int index;
+    private final Shares.Lease held;
+    private final int index;
     private final SubscribedPath path;
     private final Map<TargetId, Map<Path, LeafUpdate>> changed = new LinkedHashMap<>();
     private long changedBytes;
- private long due;
+    private long due;
     private long dueInFull;
 
     /** @param index of the subscription in its list */
     Sampler(int index, SubscribedPath path, long now, Shares.Lease held) {
- this.held = held;
+        this.held = held;
         this.index = index;
         this.path = path;
         this.due = now + path.interval().toNanos();
@@ -64,7 +64,9 @@ final class Sampler {
     }
 
     void changed(TargetId target, LeafUpdate update) {
-        charge(bytes(update) - bytes(changed.computeIfAbsent(target, _ -> new LinkedHashMap<>()).put(update.path(), update)));
+        charge(bytes(update)
+                - bytes(changed.computeIfAbsent(target, _ -> new LinkedHashMap<>())
+                        .put(update.path(), update)));
     }
 
     void removed(TargetId target, Path leaf) {
@@ -93,6 +95,8 @@ final class Sampler {
 
     /** A large value is counted too: the configuration may no longer have it. */
     private static long bytes(@Nullable LeafUpdate update) {
-        return update == null ? 0 : LEAF_BYTES + (update.value() instanceof Value.Text(String text) ? text.length() : 0);
+        return update == null
+                ? 0
+                : LEAF_BYTES + (update.value() instanceof Value.Text(String text) ? text.length() : 0);
     }
 }

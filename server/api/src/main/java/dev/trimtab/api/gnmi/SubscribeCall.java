@@ -30,8 +30,8 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     private final Supplier<Principal> principal;
     private final ServerCallStreamObserver<SubscribeResponse> responses;
     private final Outbox outbox;
- private final String user = Caller.principal().subject();
- private final OpenRequest memory = CallMemory.request();
+    private final String user = Caller.principal().subject();
+    private final OpenRequest memory = CallMemory.request();
     private final RevisionMetadata.Given given = RevisionMetadata.given();
     private final BlockingQueue<Inbound> inbound = new LinkedBlockingQueue<>();
     private @Nullable SubscriptionPlan plan;
@@ -55,10 +55,10 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
             PastService past,
             InstantSource clock,
             Duration stallMax,
-            
+
             Deltas deltas,
             Shares running,
- RequestMemory memory) {}
+            RequestMemory memory) {}
 
     /** To be made before the call's method returns. */
     SubscribeCall(
@@ -75,7 +75,10 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     @Override
     public synchronized void onNext(SubscribeRequest request) {
         if (thread == null) {
-            thread = Thread.ofVirtual().name("trimtab-subscribe").unstarted(() -> ScopedValue.where(WorkingMemory.OF_REQUEST, memory).run(() -> run(request)));
+            thread = Thread.ofVirtual()
+                    .name("trimtab-subscribe")
+                    .unstarted(() ->
+                            ScopedValue.where(WorkingMemory.OF_REQUEST, memory).run(() -> run(request)));
             thread.start();
             return;
         }
@@ -105,10 +108,10 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
             }
         } catch (RuntimeException e) {
             outbox.fail(GnmiFailures.ofRead(e));
- } finally {
- outbox.idle();
- }
- }
+        } finally {
+            outbox.idle();
+        }
+    }
 
     private synchronized SubscriptionPlan begin(SubscribeRequest request) {
         SubscriptionPlan wanted = SubscriptionPlan.decode(request, services.requests(), given);

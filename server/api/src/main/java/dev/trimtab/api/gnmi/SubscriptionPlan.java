@@ -1,8 +1,8 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.model.PathElement;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
@@ -30,9 +30,9 @@ record SubscriptionPlan(
         boolean withRevisions,
         List<SubscribedPath> paths) {
     private static final int MARKING_MAX = 63;
- private static final long PATH_BYTES = 150;
- /** An element of a path, or one of its keys. */
- private static final long PART_BYTES = 150;
+    private static final long PATH_BYTES = 150;
+    /** An element of a path, or one of its keys. */
+    private static final long PART_BYTES = 150;
     /** Shorter intervals than this cost more than they tell; a sample interval of 0 asks for it. */
     private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
 
@@ -50,7 +50,8 @@ record SubscriptionPlan(
             for (PathElement element : path.path().elements()) {
                 bytes += PART_BYTES + 2L * element.name().length();
                 for (var key : element.keys().entrySet()) {
-                    bytes += PART_BYTES + 2L * (key.getKey().length() + key.getValue().length());
+                    bytes += PART_BYTES
+                            + 2L * (key.getKey().length() + key.getValue().length());
                 }
             }
         }

@@ -1,7 +1,7 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Change;
@@ -24,8 +24,8 @@ final class SubscriptionStream {
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private final ReadService reads;
- private final Outbox outbox;
- private final Shares.Lease held;
+    private final Outbox outbox;
+    private final Shares.Lease held;
     private final SubscriptionPlan plan;
     private final InstantSource clock;
     private final PastValues past;
@@ -35,9 +35,13 @@ final class SubscriptionStream {
     private final List<Sampler> samplers = new ArrayList<>();
 
     SubscriptionStream(
-            SubscribeCall.Services services, Supplier<Principal> principal, SubscriptionPlan plan, Outbox outbox, Shares.Lease held) {
- this.held = held;
- this.outbox = outbox;
+            SubscribeCall.Services services,
+            Supplier<Principal> principal,
+            SubscriptionPlan plan,
+            Outbox outbox,
+            Shares.Lease held) {
+        this.held = held;
+        this.outbox = outbox;
         this.reads = services.reads();
         this.plan = plan;
         this.clock = services.clock();
@@ -51,7 +55,7 @@ final class SubscriptionStream {
     void sendPresent() throws InterruptedException {
         past.awaitStart();
         send(plan.start() instanceof SubscriptionStart.Now ? targets.views() : targets.begin());
- outbox.idle();
+        outbox.idle();
     }
 
     private void send(List<VisibleTarget> views) throws InterruptedException {
@@ -70,12 +74,12 @@ final class SubscriptionStream {
     /** STREAM: the present values, the sync response, then changes and samples; without end, but for a range of the history. */
     void follow() throws InterruptedException {
         begin();
- startSamplers();
+        startSamplers();
         long sequence = targets.since();
         while (clock.instant().isBefore(plan.start().end())
                 || sequence < reads.feed().last()) {
             outbox.idle();
- switch (reads.feed().after(sequence, untilDue())) {
+            switch (reads.feed().after(sequence, untilDue())) {
                 case ChangeFeed.Batch.Changes(List<Change> changes) -> {
                     sequence = changes.isEmpty() ? sequence : changes.getLast().sequence();
                     targets.recheck();

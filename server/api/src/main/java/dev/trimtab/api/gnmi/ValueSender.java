@@ -24,9 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends what a stream's plan asks for: present values, changes, samples; one update a leaf, whatever the encoding. */
 final class ValueSender {
-    
 
- private final SubscriptionPlan plan;
+    private final SubscriptionPlan plan;
     private final Outbox outbox;
     private final Deltas deltas;
     private final InstantSource clock;

@@ -1,8 +1,8 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.memory.Shares;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Change;
@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class WatchedTargets {
     private static final Duration RECHECK = Duration.ofSeconds(1);
     private static final int TRIES = 1000;
- /** What a stream keeps for each target, beside the paths. */
- private static final long TARGET_BYTES = 500;
+    /** What a stream keeps for each target, beside the paths. */
+    private static final long TARGET_BYTES = 500;
 
     private final ReadService reads;
- private final Shares.Lease held;
- private final long targetBytes;
+    private final Shares.Lease held;
+    private final long targetBytes;
     private final Supplier<Principal> sender;
     private final SubscriptionPlan plan;
     private final @Nullable RequestTarget single;
@@ -37,9 +37,10 @@ final class WatchedTargets {
     private long checked = System.nanoTime();
 
     /** @throws dev.trimtab.engine.failure.FailureException when the prefix names no target */
-    WatchedTargets(SubscribeCall.Services services, Supplier<Principal> sender, SubscriptionPlan plan, Shares.Lease held) {
- this.held = held;
- this.targetBytes = TARGET_BYTES + plan.bytes();
+    WatchedTargets(
+            SubscribeCall.Services services, Supplier<Principal> sender, SubscriptionPlan plan, Shares.Lease held) {
+        this.held = held;
+        this.targetBytes = TARGET_BYTES + plan.bytes();
         this.reads = services.reads();
         this.sender = sender;
         this.principal = sender.get();
@@ -148,7 +149,7 @@ final class WatchedTargets {
                 watched.put(target.id(), target.with(view.get().visibility()));
             } else {
                 watched.remove(target.id());
- held.add(-targetBytes);
+                held.add(-targetBytes);
             }
         }
     }

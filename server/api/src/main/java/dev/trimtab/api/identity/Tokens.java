@@ -1,6 +1,5 @@
 package dev.trimtab.api.identity;
 
-import java.net.URL;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.nimbusds.jose.JOSEException;

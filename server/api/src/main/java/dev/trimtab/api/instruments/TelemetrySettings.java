@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param metricsPort where metrics are served without a token; {@code metrics-port}, default 0 for nowhere
  * @param hasJsonLog {@code log-format}, {@code text} or {@code json}
  * @param otlp where traces are sent; {@code otlp-endpoint}, default nowhere
- 
+ *
  */
 public record TelemetrySettings(
         String metricsAddress, int metricsPort, boolean hasJsonLog, Optional<OtlpSettings> otlp) {

@@ -20,7 +20,7 @@ final class FreeHeap implements LongPredicate {
             .toList();
 
     private long live;
- private long collected = System.nanoTime() - BETWEEN_COLLECTIONS.toNanos();
+    private long collected = System.nanoTime() - BETWEEN_COLLECTIONS.toNanos();
 
     /** A heap that looks full may be full of garbage. So it is collected, and what is left then counts until the next time. */
     @Override

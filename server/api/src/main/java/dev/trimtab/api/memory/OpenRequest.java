@@ -12,7 +12,7 @@ public final class OpenRequest implements WorkingMemory, AutoCloseable {
     private final Shares.Lease open;
     private final RequestMemory.Lease work;
     private long reserved;
- private long unsent;
+    private long unsent;
     private boolean isClosed;
 
     /**
@@ -66,9 +66,9 @@ public final class OpenRequest implements WorkingMemory, AutoCloseable {
     /** Gives back what {@link #need} has reserved. */
     public synchronized void release() {
         if (reserved > 0) {
- work.close();
- reserved = 0;
- }
+            work.close();
+            reserved = 0;
+        }
     }
 
     @Override

@@ -29,14 +29,14 @@ public final class RequestMemory {
     private final long largeCapacity;
     private final LongPredicate isFree;
     private final Shares open;
- private long used;
+    private long used;
 
     /** @param isFree whether the heap has room for so many bytes beside what is stored on it; may block */
     public RequestMemory(long capacity, LongPredicate isFree) {
         this.isFree = isFree;
         this.capacity = capacity;
         this.largeCapacity = capacity - capacity / 8;
- this.open = new Shares("memory for open requests and subscriptions", capacity / 4);
+        this.open = new Shares("memory for open requests and subscriptions", capacity / 4);
     }
 
     /** Half of the heap, and an eighth for what stays {@link #open}. The rest is for the configurations and for expressions. */
@@ -139,7 +139,9 @@ public final class RequestMemory {
             synchronized (RequestMemory.this) {
                 long wanted = held + cost;
                 boolean fits = used + cost <= largeCapacity
-                        || (used + cost <= capacity && wanted <= Math.min(SMALL, largeCapacity) && open.holdsLittle(user));
+                        || (used + cost <= capacity
+                                && wanted <= Math.min(SMALL, largeCapacity)
+                                && open.holdsLittle(user));
                 if (!fits) {
                     close();
                     throw wanted > largeCapacity

@@ -1,13 +1,12 @@
 package dev.trimtab.api.rest;
 
-import java.net.URI;
-import dev.trimtab.api.rest.http.RequestLimits;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.BodyMemory;
 import dev.trimtab.api.rest.http.HttpsCertificate;
 import dev.trimtab.api.rest.http.JettyProblems;
 import dev.trimtab.api.rest.http.Origins;
 import dev.trimtab.api.rest.http.Problems;
+import dev.trimtab.api.rest.http.RequestLimits;
 import dev.trimtab.api.rest.http.RequestObserver;
 import dev.trimtab.api.rest.http.RequestRate;
 import dev.trimtab.api.rest.http.ResourceRoutes;
@@ -128,7 +127,8 @@ public final class RestServer implements AutoCloseable {
         var rate = new RequestRate(settings.http().requestsPerSecond(), System::nanoTime);
         var provider = new ProviderResource(
                 services.signIns(), settings.http().url(), services.identities().authenticator());
-        var session = new SessionResource(services.identities(), origins, new RequestLimits(rate, services.memory()), provider, services.audit());
+        var session = new SessionResource(
+                services.identities(), origins, new RequestLimits(rate, services.memory()), provider, services.audit());
         var api = new RestApi(services, settings, routes, session);
         var core = new CoreRoutes(api, services);
         core.open(provider);

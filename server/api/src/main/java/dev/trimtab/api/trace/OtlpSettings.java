@@ -1,16 +1,16 @@
 package dev.trimtab.api.trace;
 
-import java.nio.file.Files;
-import java.util.HashMap;
+import dev.trimtab.core.start.StartException;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import dev.trimtab.core.start.StartException;
-import java.net.URI;
-import java.nio.file.Path;
 
 /**
  * Where traces are sent.

@@ -1,9 +1,10 @@
 package dev.trimtab.api.trace;
 
 import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.connections.Tls;
 import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
+import dev.trimtab.core.start.StartException;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.transaction.CommitObserver;
 import io.opentelemetry.api.trace.Span;
@@ -19,8 +20,6 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
-import dev.trimtab.connections.Tls;
-import javax.net.ssl.X509TrustManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,14 +45,15 @@ public final class Tracing implements AutoCloseable {
     /** Begins to trace; throws {@link StartException} if a file of the settings cannot be used. */
     public Tracing(Optional<OtlpSettings> settings) {
         var builder = SdkTracerProvider.builder().setSampler(Sampler.alwaysOff());
-        settings.ifPresent(otlp -> builder.setSampler(Sampler.parentBased(Sampler.traceIdRatioBased(otlp.percent() / 100.0)))
-                .addResource(Resource.builder()
-                        .put("service.name", "trimtab")
-                        .put("service.instance.id", otlp.node())
-                        .build())
-                .addSpanProcessor(BatchSpanProcessor.builder(exporter(otlp))
-                        .setScheduleDelay(EXPORT_INTERVAL)
-                        .build()));
+        settings.ifPresent(
+                otlp -> builder.setSampler(Sampler.parentBased(Sampler.traceIdRatioBased(otlp.percent() / 100.0)))
+                        .addResource(Resource.builder()
+                                .put("service.name", "trimtab")
+                                .put("service.instance.id", otlp.node())
+                                .build())
+                        .addSpanProcessor(BatchSpanProcessor.builder(exporter(otlp))
+                                .setScheduleDelay(EXPORT_INTERVAL)
+                                .build()));
         this.provider = builder.build();
         this.tracer = provider.get("dev.trimtab");
     }

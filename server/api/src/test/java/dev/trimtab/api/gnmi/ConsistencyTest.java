@@ -1,12 +1,12 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.memory.Shares;
 import static dev.trimtab.api.gnmi.GnmiClient.getRequest;
 import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
 import static dev.trimtab.api.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.memory.Shares;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SetResponse;

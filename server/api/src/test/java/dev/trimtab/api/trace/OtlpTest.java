@@ -1,25 +1,26 @@
 package dev.trimtab.api.trace;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.trimtab.connections.CertifiedKey;
-import java.util.concurrent.CompletableFuture;
-import java.nio.file.Files;
+import dev.trimtab.connections.Tls;
+import dev.trimtab.core.start.StartException;
+import dev.trimtab.store.tls.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Optional;
-import dev.trimtab.core.start.StartException;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.trimtab.store.tls.TestCertificate;
-import java.util.concurrent.TimeUnit;
 import java.net.URI;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import dev.trimtab.connections.Tls;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The collector is a stand-in. */
 class OtlpTest {
@@ -54,7 +55,9 @@ class OtlpTest {
                 Optional.of(certificate.certificate())))) {
             tracing.call("GET /", _ -> null).end();
 
-            assertThat(received.get(2, TimeUnit.MINUTES)).startsWith("Bearer a:b").contains("node-seven");
+            assertThat(received.get(2, TimeUnit.MINUTES))
+                    .startsWith("Bearer a:b")
+                    .contains("node-seven");
         } finally {
             collector.stop(0);
         }

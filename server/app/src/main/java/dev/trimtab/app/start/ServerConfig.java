@@ -1,6 +1,5 @@
 package dev.trimtab.app.start;
 
-import dev.trimtab.api.trace.OtlpSettings;
 import static dev.trimtab.connections.Tls.trusting;
 
 import dev.trimtab.api.audit.AuditSettings;
@@ -13,6 +12,7 @@ import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.TlsSettings;
+import dev.trimtab.api.trace.OtlpSettings;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialsException;
@@ -398,7 +398,8 @@ public record ServerConfig(
             int percent = number("otlp-sample-percent", 0, 100, 100);
             if (endpoint == null) {
                 if (headers.isPresent() || authorities.isPresent()) {
-                    throw new StartException("setting otlp-endpoint is missing, and its headers and CA certificates need it");
+                    throw new StartException(
+                            "setting otlp-endpoint is missing, and its headers and CA certificates need it");
                 }
                 return Optional.empty();
             }
@@ -410,7 +411,11 @@ public record ServerConfig(
                 throw new StartException("setting otlp-authorities needs an otlp-endpoint with https");
             }
             return Optional.of(new OtlpSettings(
-                    URI.create(endpoint), headers, authorities, percent, ClusterOptions.name(values.get("cluster-name"))));
+                    URI.create(endpoint),
+                    headers,
+                    authorities,
+                    percent,
+                    ClusterOptions.name(values.get("cluster-name"))));
         }
 
         Optional<TlsSettings> tls() {

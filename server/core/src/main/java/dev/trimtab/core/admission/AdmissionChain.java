@@ -48,7 +48,7 @@ public final class AdmissionChain {
         this.stops = new Stops(catalogs.authorizer());
         add(new RulePathCheck(catalogs.models(), this::rules));
         this.memory = new MemoryCheck(catalogs.targets());
- add(memory);
+        add(memory);
     }
 
     public MemoryCheck memory() {

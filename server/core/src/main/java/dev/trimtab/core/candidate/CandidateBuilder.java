@@ -52,7 +52,6 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
  * loses its configuration in the same transaction.
  */
 public final class CandidateBuilder {
-    
 
     private final WorkingTrees trees;
     private final Plugins plugins;
@@ -68,7 +67,7 @@ public final class CandidateBuilder {
     private final Map<TargetId, List<Link>> written = new HashMap<>();
     private final LinkCheck links;
     private final WorkingMemory memory;
- private long removedBytes;
+    private long removedBytes;
 
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
         this(catalogs, trees, pending, new Mistakes(pending.command()));
@@ -81,7 +80,7 @@ public final class CandidateBuilder {
         this.authorizer = catalogs.authorizer();
         this.pending = pending;
         this.mistakes = mistakes;
- this.memory = Check.MEMORY.appliesTo(pending.command().source()) ? pending.memory() : WorkingMemory.UNBOUNDED;
+        this.memory = Check.MEMORY.appliesTo(pending.command().source()) ? pending.memory() : WorkingMemory.UNBOUNDED;
         this.systemBase = trees.require(TargetId.SYSTEM).ground().base();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
@@ -305,15 +304,16 @@ public final class CandidateBuilder {
                 indexes,
                 TreeEdits.edits(tree.served().model(), tip),
                 targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
-                pending.command().dryRun() ? 0 : TreeFootprint.octets(tip), growth);
+                pending.command().dryRun() ? 0 : TreeFootprint.octets(tip),
+                growth);
     }
 
     /** A short request can delete much, and the transaction holds all of that as text. */
     private void reserveForRemoved(long bytes) {
         removedBytes += bytes;
         if (bytes > 0) {
- memory.need(WorkingMemory.COPIES * removedBytes);
- }
+            memory.need(WorkingMemory.COPIES * removedBytes);
+        }
     }
 
     /** Whoever reviews a migration must see what else the command changes. What it leaves as it is must not confirm a guess. */

@@ -35,7 +35,7 @@ public record PendingCommand(
         CompletableFuture<CommitResult> result,
         Stopwatch stopwatch,
         AtomicReference<Map<TargetId, Candidate.Part>> parts,
- WorkingMemory memory) {
+        WorkingMemory memory) {
     /** A command that has not been built yet; called on the thread of its request. */
     public PendingCommand(
             Command command,
@@ -45,7 +45,16 @@ public record PendingCommand(
             BooleanSupplier abandoned,
             CompletableFuture<CommitResult> result,
             Stopwatch stopwatch) {
-        this(command, key, decoded, answers, abandoned, result, stopwatch, new AtomicReference<>(Map.of()), WorkingMemory.OF_REQUEST.orElse(WorkingMemory.OF_SERVER));
+        this(
+                command,
+                key,
+                decoded,
+                answers,
+                abandoned,
+                result,
+                stopwatch,
+                new AtomicReference<>(Map.of()),
+                WorkingMemory.OF_REQUEST.orElse(WorkingMemory.OF_SERVER));
     }
 
     /** A command whose stages nobody looks at. */

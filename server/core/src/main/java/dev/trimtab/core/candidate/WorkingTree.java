@@ -1,10 +1,10 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Revision;
@@ -73,8 +73,9 @@ public final class WorkingTree {
                 DataTreeTip tip,
                 DataTreeSnapshot snapshot,
                 @Nullable NormalizedNode root,
- ConstraintIndexes indexes, long bytes) {
- this.bytes = bytes;
+                ConstraintIndexes indexes,
+                long bytes) {
+            this.bytes = bytes;
             this.data = data;
             this.base = base;
             this.tip = tip;
@@ -163,7 +164,8 @@ public final class WorkingTree {
         NormalizedNode root = part.tip().getRootNode().dataAfter();
         top = root != null && beginsNewTree(next)
                 ? ground(served.model().newTree(root), next, part.indexes(), part.bytes())
-                : new BaseSnapshot(part.ground().data, next, part.tip(), part.modification(), root, part.indexes(), part.bytes());
+                : new BaseSnapshot(
+                        part.ground().data, next, part.tip(), part.modification(), root, part.indexes(), part.bytes());
     }
 
     private static boolean beginsNewTree(Base base) {
@@ -209,8 +211,11 @@ public final class WorkingTree {
         }
         builtOn.data.commit(candidate);
         NormalizedNode root = candidate.getRootNode().dataAfter();
-        committed =
-                ground(root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data, next, after, builtOn.bytes + TreeSize.growth(candidate));
+        committed = ground(
+                root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data,
+                next,
+                after,
+                builtOn.bytes + TreeSize.growth(candidate));
         if (isTop) {
             top = committed;
         }
@@ -224,6 +229,13 @@ public final class WorkingTree {
     /** The committed state. */
     public TargetSnapshot snapshot(long transaction, Instant time) {
         return new TargetSnapshot(
-                target, served, committed.base.revision(), transaction, time, committed.snapshot, committed.indexes, committed.bytes);
+                target,
+                served,
+                committed.base.revision(),
+                transaction,
+                time,
+                committed.snapshot,
+                committed.indexes,
+                committed.bytes);
     }
 }

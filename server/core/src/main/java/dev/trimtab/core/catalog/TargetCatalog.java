@@ -1,15 +1,13 @@
 package dev.trimtab.core.catalog;
 
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
-import java.util.OptionalLong;
-import dev.trimtab.engine.schema.PathResolver;
-import org.opendaylight.yangtools.yang.common.QName;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift;
 import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
@@ -24,14 +22,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
-import dev.trimtab.engine.schema.Instance;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** Reads {@code /system/targets} out of the tree of the target {@code system}. */
 public final class TargetCatalog {
@@ -40,9 +40,9 @@ public final class TargetCatalog {
     private static final Set<Path> MODEL = Set.of(Path.parse("/model"), Path.parse("/version"));
 
     private final CatalogList list;
- private final Instance entries;
- private final QName nameLeaf;
- private final NodeIdentifier quotaLeaf;
+    private final Instance entries;
+    private final QName nameLeaf;
+    private final NodeIdentifier quotaLeaf;
 
     public TargetCatalog(ServedModel system) {
         this.list = new CatalogList(system, TARGETS);
@@ -58,8 +58,11 @@ public final class TargetCatalog {
     /** A target's quota in a configuration of {@code system}; empty where it has none. */
     public OptionalLong quotaBytes(TargetId target, @Nullable NormalizedNode root) {
         return NormalizedNodes.findNode(root, entries.id().getPathArguments())
-                .flatMap(all -> NormalizedNodes.findNode(all, List.of(
-                        NodeIdentifierWithPredicates.of(entries.schema().qname(), nameLeaf, target.value()), quotaLeaf)))
+                .flatMap(all -> NormalizedNodes.findNode(
+                        all,
+                        List.of(
+                                NodeIdentifierWithPredicates.of(entries.schema().qname(), nameLeaf, target.value()),
+                                quotaLeaf)))
                 .map(leaf -> OptionalLong.of(((Number) leaf.body()).longValue() << 20))
                 .orElse(OptionalLong.empty());
     }

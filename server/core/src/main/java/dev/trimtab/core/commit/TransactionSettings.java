@@ -27,7 +27,15 @@ public record TransactionSettings(
         boolean pipelined,
         ModelBounds models) {
     public static final TransactionSettings DEFAULT = new TransactionSettings(
-            10_000, 10_000, 512, keysForHeap(), 8, Duration.ofSeconds(5), Duration.ofMillis(20), true, ModelBounds.DEFAULT);
+            10_000,
+            10_000,
+            512,
+            keysForHeap(),
+            8,
+            Duration.ofSeconds(5),
+            Duration.ofMillis(20),
+            true,
+            ModelBounds.DEFAULT);
 
     public TransactionSettings {
         if (operationsMax < 1 || queueMax < 1 || batchMax < 1 || idempotencyKeysMax < 0 || preparationsMax < 1) {

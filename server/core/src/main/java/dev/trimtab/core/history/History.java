@@ -99,7 +99,7 @@ public final class History {
         ReverseHistory log = backwards(filter, before);
         long added = filter.target().map(earlier::addedBy).orElse(0L);
         int looked = 0;
- long bytes = 0;
+        long bytes = 0;
         while (log.hasNext()) {
             Transaction transaction = log.next();
             if (transaction.index() < added) {
@@ -216,8 +216,7 @@ public final class History {
                     WorkingMemory.current().need((WorkingMemory.COPIES + 2L) * committed.payload().length);
                     return TransactionCodec.decode(committed);
                 })
-                .orElseThrow(() -> missing(index, store)
-                        .asException());
+                .orElseThrow(() -> missing(index, store).asException());
     }
 
     /** What is answered for a hidden transaction too. */

@@ -18,12 +18,12 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
 
     private static final long READ_BYTES_MAX = 4 << 20;
 
- private final ConfigStore store;
+    private final ConfigStore store;
     private final @Nullable TargetId target;
     private final Deque<CommittedTransaction> read = new ArrayDeque<>();
     private long below;
     private int ofAllAtOnce = 2;
- private int ofTargetAtOnce = READ_AT_ONCE;
+    private int ofTargetAtOnce = READ_AT_ONCE;
 
     private ReverseHistory(ConfigStore store, @Nullable TargetId target, long below) {
         this.store = store;
@@ -43,10 +43,10 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
 
     @Override
     @SuppressWarnings("ThreadPriorityCheck") // nothing else takes a virtual thread off its processor
- protected @Nullable Transaction computeNext() {
+    protected @Nullable Transaction computeNext() {
         if (read.isEmpty()) {
             Thread.yield(); // a long walk must not keep other requests from its processor
- read.addAll(target == null ? all() : ofTarget(target));
+            read.addAll(target == null ? all() : ofTarget(target));
         }
         if (read.isEmpty()) {
             return endOfData();
@@ -66,8 +66,8 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
         Deque<CommittedTransaction> downwards = new ArrayDeque<>();
         long bytes = 0;
         Numbering indexes = store.indexes();
- long last = indexes.previous(below);
- for (long next = indexes.plus(last, -ofAllAtOnce) + 1; next <= last; ) {
+        long last = indexes.previous(below);
+        for (long next = indexes.plus(last, -ofAllAtOnce) + 1; next <= last; ) {
             for (CommittedTransaction one : store.read(next, Math.toIntExact(indexes.count(next - 1, last)))) {
                 next = one.index() + 1;
                 if (one.index() < below) { // otherwise what was wanted is deleted
@@ -80,6 +80,6 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
             }
         }
         ofAllAtOnce = bytes > READ_BYTES_MAX / 4 ? downwards.size() : Math.min(4 * ofAllAtOnce, READ_AT_ONCE);
- return List.copyOf(downwards);
+        return List.copyOf(downwards);
     }
 }

@@ -28,7 +28,6 @@ record PastConfiguration(ServedModel served, DataTreeSnapshot tree, long ownByte
         this(served, tree, 0);
     }
 
-
     /**
      * The configuration before a change that led to this one.
      *
@@ -42,8 +41,8 @@ record PastConfiguration(ServedModel served, DataTreeSnapshot tree, long ownByte
 
     private static PastConfiguration before(Migrated migrated, ServedModel served) {
         long bytes = TreeSize.ofJson(migrated.config());
- WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
- LoadedModel model = served.model();
+        WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
+        LoadedModel model = served.model();
         Instance root = Instance.root(model);
         byte[] config = migrated.config().getBytes(StandardCharsets.UTF_8);
         Decoded decoded = JsonReader.readAnnotated(model, root, config, true);
@@ -67,7 +66,8 @@ record PastConfiguration(ServedModel served, DataTreeSnapshot tree, long ownByte
 
     private PastConfiguration without(TargetChange change) {
         List<Edit> back = TreeEdits.reverse(change.edits());
-        long bytes = Math.max(0, ownBytes + back.stream().mapToLong(PastConfiguration::growth).sum());
+        long bytes = Math.max(
+                0, ownBytes + back.stream().mapToLong(PastConfiguration::growth).sum());
         WorkingMemory.current().need(bytes);
         return new PastConfiguration(served, TreeEdits.applied(tree, served.model(), back), bytes);
     }

@@ -175,8 +175,14 @@ public final class PastService {
         WorkingMemory.current()
                 .need(WorkingMemory.COPIES
                         * TreeSize.ofDifference(
-                                older.view().snapshot().read(YangInstanceIdentifier.of()).orElse(null),
-                                newer.view().snapshot().read(YangInstanceIdentifier.of()).orElse(null)));
+                                older.view()
+                                        .snapshot()
+                                        .read(YangInstanceIdentifier.of())
+                                        .orElse(null),
+                                newer.view()
+                                        .snapshot()
+                                        .read(YangInstanceIdentifier.of())
+                                        .orElse(null)));
         // What is hidden at either end is hidden in the difference.
         return forwards
                 ? Difference.of(older, new VisibleTarget(newer.view(), older.visibility()))
@@ -220,7 +226,9 @@ public final class PastService {
         }
         WorkingMemory.current()
                 .need(WorkingMemory.COPIES
-                        * matches.stream().mapToLong(match -> TreeSize.of(match.node())).sum());
+                        * matches.stream()
+                                .mapToLong(match -> TreeSize.of(match.node()))
+                                .sum());
         Map<Path, String> leaves = new LinkedHashMap<>();
         for (Match match : matches) {
             Leaves.texts(match.instance(), match.node(), BlameSearch.STORED, present.visibility(), (leaf, json) -> {

@@ -38,7 +38,7 @@ public final class RecentSnapshots {
     private final Targets targets;
     private final Map<TargetId, NavigableMap<Revision, TargetSnapshot>> kept = new HashMap<>();
     private volatile boolean isHandedOver;
- private long prunedAt;
+    private long prunedAt;
 
     /** Must exist before the log is replayed. */
     public RecentSnapshots(ResultStore store, Targets targets) {
@@ -73,10 +73,10 @@ public final class RecentSnapshots {
 
     /** Drops the configurations that no backend holds, or will be sent. */
     public synchronized void prune() {
- prune(RECENT_MAX);
- }
+        prune(RECENT_MAX);
+    }
 
- private void prune(int recentMax) {
+    private void prune(int recentMax) {
         Map<BackendId, Set<Revision>> held = store.held();
         Map<TargetId, Set<Revision>> heldOfTargets = store.heldOfTargets();
         kept.forEach((target, snapshots) -> {

@@ -36,10 +36,10 @@ public final class ChangeFeed {
     /** A feed that takes at most a 32nd of the heap, or a 16th up to 32 MiB. */
     public ChangeFeed(int capacity) {
         this(capacity, octetsMax(Runtime.getRuntime().maxMemory()));
- }
+    }
 
- private static long octetsMax(long heap) {
- return Math.max(heap / HEAP_SHARE, Math.min(OCTETS_LEAST, 2 * heap / HEAP_SHARE));
+    private static long octetsMax(long heap) {
+        return Math.max(heap / HEAP_SHARE, Math.min(OCTETS_LEAST, 2 * heap / HEAP_SHARE));
     }
 
     /**

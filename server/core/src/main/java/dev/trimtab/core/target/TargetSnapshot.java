@@ -32,7 +32,7 @@ public record TargetSnapshot(
         Instant time,
         DataTreeSnapshot intended,
         ConstraintIndexes indexes,
- long bytes) {
+        long bytes) {
 
     /** A configuration of which validation knows nothing yet. */
     public TargetSnapshot(

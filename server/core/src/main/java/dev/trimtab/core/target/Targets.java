@@ -1,6 +1,5 @@
 package dev.trimtab.core.target;
 
-import java.util.concurrent.atomic.AtomicLong;
 import dev.trimtab.core.target.TargetView.OperationalSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ public final class Targets {
     private final List<Consumer<TargetSnapshot>> followers = new CopyOnWriteArrayList<>();
     private final Set<TargetId> loading = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong();
- private final AtomicLong published = new AtomicLong();
+    private final AtomicLong published = new AtomicLong();
     private final ChangeFeed feed;
     private final Object writers = new Object();
 
@@ -184,8 +184,8 @@ public final class Targets {
      */
     public void publish(TargetSnapshot snapshot, List<Edit> edits, long octets) {
         published.addAndGet(octets);
- followers.forEach(follower -> follower.accept(snapshot));
- synchronized (writers) {
+        followers.forEach(follower -> follower.accept(snapshot));
+        synchronized (writers) {
             TargetView before = views.get(snapshot.target());
             if (before == null || !before.model().equals(snapshot.model())) {
                 operational.remove(snapshot.target());
@@ -193,7 +193,7 @@ public final class Targets {
             TargetView view =
                     views.merge(snapshot.target(), TargetView.of(snapshot), (present, _) -> present.with(snapshot));
             bytes.addAndGet(snapshot.bytes() - bytes(before));
- if (before != null || !edits.isEmpty()) {
+            if (before != null || !edits.isEmpty()) {
                 feed.publish(
                         octets,
                         sequence -> new Change(

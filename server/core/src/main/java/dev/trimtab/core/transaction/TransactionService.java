@@ -1,6 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.engine.memory.WorkingMemory;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.admission.AdmissionChain;
@@ -48,6 +47,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -313,7 +313,8 @@ public final class TransactionService implements AutoCloseable {
                 CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> committed
                         .withAllocated(allocated.of(command, committed.targets()))
                         .asUndo(command.isUndoForAdapters())
-                        .withEffects(effects.of(command, requireNonNull(pending.parts().get()), removals)));
+                        .withEffects(effects.of(
+                                command, requireNonNull(pending.parts().get()), removals)));
                 return command.dryRun()
                         ? result.withTargets(dryRuns.of(command, result.targets()))
                                 .withObjections(failures.ofObjections(command.principal(), result.objections()))

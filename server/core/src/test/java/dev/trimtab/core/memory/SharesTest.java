@@ -1,8 +1,9 @@
 package dev.trimtab.core.memory;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
 
 class SharesTest {
     private final Shares shares = new Shares("seats", 64);

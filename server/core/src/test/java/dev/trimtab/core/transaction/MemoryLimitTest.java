@@ -1,14 +1,15 @@
 package dev.trimtab.core.transaction;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.IntStream;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.TargetId;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class MemoryLimitTest {
     private static final String YANG =
@@ -65,7 +66,8 @@ class MemoryLimitTest {
         server.service().admission().memory().heap(3_000_000);
         fill(LARGE, 9);
 
-        assertThatThrownBy(() -> server.commit(value(LARGE, 9, 100_000))).hasMessageContaining("filled the server's memory");
+        assertThatThrownBy(() -> server.commit(value(LARGE, 9, 100_000)))
+                .hasMessageContaining("filled the server's memory");
         server.commit(value(SMALL, 0, 100_000));
         server.commit(value(SMALL, 1, 20_000));
         assertThatThrownBy(() -> server.commit(value(SMALL, 2, 20_000))).hasMessageContaining("small cannot grow");

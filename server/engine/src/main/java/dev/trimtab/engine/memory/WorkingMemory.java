@@ -1,8 +1,8 @@
 package dev.trimtab.engine.memory;
 
-import java.util.function.Supplier;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
  * The memory that one request needs beside its body: for an answer that is built as a whole, for transactions that it reads, or for what
@@ -18,7 +18,7 @@ public interface WorkingMemory {
 
     WorkingMemory UNBOUNDED = _ -> {};
 
- /** For the changes of workflows and Git, which belong to no request. */
+    /** For the changes of workflows and Git, which belong to no request. */
     WorkingMemory OF_SERVER = bytes -> {
         if (bytes > Runtime.getRuntime().maxMemory() / 4) {
             throw new Failure.Throttled(

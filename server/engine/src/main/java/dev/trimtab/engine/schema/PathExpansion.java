@@ -1,8 +1,8 @@
 package dev.trimtab.engine.schema;
 
-import dev.trimtab.engine.memory.WorkingMemory;
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -34,7 +34,7 @@ public final class PathExpansion {
     private final Map<YangInstanceIdentifier, Match> found = new LinkedHashMap<>();
     private final boolean leadsManyWays;
     private final Set<PathPattern.Visit> visited = new HashSet<>();
- private int reserved;
+    private int reserved;
 
     PathExpansion(PathPattern pattern, Existence existence, boolean wholeLists) {
         this.pattern = pattern;
@@ -59,7 +59,7 @@ public final class PathExpansion {
             NormalizedNode match = node == null ? implied(at.schema()) : node;
             if (match != null) {
                 found.putIfAbsent(at.id(), new Match(at, match));
- reserveMemory();
+                reserveMemory();
             }
             return;
         }
@@ -74,7 +74,7 @@ public final class PathExpansion {
             return;
         }
         reserveMemory();
- visit(at, node, index + 1);
+        visit(at, node, index + 1);
         for (SchemaNode child : at.schema().children()) {
             child(at, container, child, index, index);
         }

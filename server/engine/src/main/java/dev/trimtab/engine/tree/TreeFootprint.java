@@ -10,7 +10,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateNode;
 
 /** What a tree takes of the heap that it does not share with the tree before it. */
 public final class TreeFootprint {
-    
+
     /** One place in a map that is copied. */
     private static final long COPIED_OCTETS = 48;
     /** A list that the system orders shares all but the way to what changed. */
@@ -46,8 +46,6 @@ public final class TreeFootprint {
             return TreeSize.of(after);
         }
     }
-
-    
 
     private static long copied(NormalizedNode node) {
         return switch (node) {

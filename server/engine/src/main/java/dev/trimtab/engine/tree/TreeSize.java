@@ -1,11 +1,11 @@
 package dev.trimtab.engine.tree;
 
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
-import java.util.Objects;
 import com.google.common.base.VerifyException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateNode;
 
@@ -19,7 +19,7 @@ public final class TreeSize {
 
     private static final long REGION_BYTES = 1 << 20;
 
- private TreeSize() {}
+    private TreeSize() {}
 
     /** The size of a node with all that is below it; 0 for null. */
     public static long of(@Nullable NormalizedNode node) {
@@ -65,7 +65,8 @@ public final class TreeSize {
         }
         long bytes = 0;
         for (NormalizedNode child : left.body()) {
-            bytes += ofDifference(child, NormalizedNodes.getDirectChild(other, child.name()).orElse(null));
+            bytes += ofDifference(
+                    child, NormalizedNodes.getDirectChild(other, child.name()).orElse(null));
         }
         for (NormalizedNode child : right.body()) {
             bytes += NormalizedNodes.getDirectChild(one, child.name()).isPresent() ? 0 : of(child);
@@ -75,7 +76,8 @@ public final class TreeSize {
 
     /** The size of the tree that JSON stands for, roughly. */
     public static long ofJson(String json) {
-        return ofText(json.length()) + 2 * CONTAINER_BYTES * json.chars().filter(c -> c == '{').count();
+        return ofText(json.length())
+                + 2 * CONTAINER_BYTES * json.chars().filter(c -> c == '{').count();
     }
 
     /** The size after a change less the size before it. It visits only what has changed. */

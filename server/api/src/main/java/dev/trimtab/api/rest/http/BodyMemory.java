@@ -1,9 +1,8 @@
 package dev.trimtab.api.rest.http;
 
-import java.io.EOFException;
-import io.javalin.http.Context;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.engine.failure.Failure;
+import io.javalin.http.Context;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ReadListener;
@@ -13,12 +12,13 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.io.EOFException;
 import java.io.IOException;
 
 /** Charges the body of every request to the {@link RequestMemory} while a handler reads it, until the request is answered. */
 public record BodyMemory(RequestMemory memory) implements Filter {
     private static final String LEASE = BodyMemory.class.getName();
-    
+
     /** Says whose request it is, once that is known. */
     static void isOf(Context ctx, String user) {
         if (ctx.req().getAttribute(LEASE) instanceof RequestMemory.Lease body) {

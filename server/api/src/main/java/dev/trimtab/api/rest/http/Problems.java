@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.http;
 
-import java.net.URI;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;

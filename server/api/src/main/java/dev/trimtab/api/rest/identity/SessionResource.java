@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.identity;
 
-import dev.trimtab.api.rest.http.RequestLimits;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.HEAD;
 
@@ -19,6 +18,7 @@ import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Origins;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.http.RequestLimits;
 import dev.trimtab.api.rest.http.TagList;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;

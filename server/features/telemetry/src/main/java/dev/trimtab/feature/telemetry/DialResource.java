@@ -55,9 +55,9 @@ record DialResource(ReadService reads, Dials dials) {
                 .put("status", one.status().name().toLowerCase(Locale.ROOT));
         one.leaf().type().definition().getUnits().ifPresent(units -> json.put("units", units));
         if (!one.error().isEmpty()) {
- json.put("error", one.error());
- }
- String value = one.value();
+            json.put("error", one.error());
+        }
+        String value = one.value();
         if (value != null) {
             json.putRawValue("value", new RawValue(value)) // a number or a boolean
                     .put("time", one.time().truncatedTo(ChronoUnit.MILLIS).toString())

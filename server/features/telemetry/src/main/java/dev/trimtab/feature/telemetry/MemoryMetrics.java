@@ -1,11 +1,12 @@
 package dev.trimtab.feature.telemetry;
 
-import java.util.Comparator;
-import java.util.function.Consumer;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
+import java.util.Comparator;
+import java.util.function.Consumer;
+
 /** What the configurations take of the heap, and their limit. */
 record MemoryMetrics(Platform platform) implements Consumer<Samples> {
     private static final int TARGETS_MAX = 100;

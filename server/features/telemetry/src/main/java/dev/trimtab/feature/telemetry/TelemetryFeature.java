@@ -17,12 +17,11 @@ import java.util.List;
 public final class TelemetryFeature implements Feature {
     private final Platform platform;
     private final Dials dials;
-    
 
     public TelemetryFeature(Platform platform) {
         this.platform = platform;
         dials = new Dials(platform.targets(), platform.logins(), platform.clock());
-        
+
         Instruments instruments = platform.instruments();
         platform.transactions().observe((stages, transaction, failure) -> {
             instruments.tracing().answered(stages, transaction, failure != null);
@@ -57,8 +56,8 @@ public final class TelemetryFeature implements Feature {
 
     @Override
     public void metrics(Samples samples) {
-        
- new MemoryMetrics(platform).accept(samples);
+
+        new MemoryMetrics(platform).accept(samples);
         new BackendMetrics(platform.targets(), platform.past()).accept(samples);
         new ServiceMetrics(platform.transactions(), platform.supervisor(), platform.workflows()).accept(samples);
         Samples.Family up = samples.gauge("dial_up", "1 if Prometheus has answered the dial's last query", "dial");
@@ -68,7 +67,7 @@ public final class TelemetryFeature implements Feature {
     @Override
     public void close() {
         platform.instruments().metrics().leads(false);
-        
+
         dials.close();
     }
 }

@@ -63,7 +63,7 @@ public record Exporter(ReadService reads, SealingKeys keys) {
                         .map(target -> reads.read(principal, Action.READ, target))
                         .toList();
         LiveFiles.reserveMemory(targets);
- Map<TargetId, TargetFolder> before = TargetFolder.byTarget(earlier);
+        Map<TargetId, TargetFolder> before = TargetFolder.byTarget(earlier);
         var export = new Export(
                 new ArrayList<>(),
                 new TreeMap<>(),

@@ -131,7 +131,7 @@ public record Planner(
 
     private void add(Principal principal, VisibleTarget target, TargetFolder folder, boolean prunes, Plan plan) {
         LiveFiles.reserveMemory(List.of(target));
- var live = new LiveFiles(target);
+        var live = new LiveFiles(target);
         var files = new TargetFiles(live.target(), live.root(), folder, keys);
         if (!folder.hasFiles()) {
             files.requireComplete();

@@ -242,7 +242,8 @@ final class Latcher {
                     .addKeyValue("target", leaf.target)
                     .addKeyValue("path", leaf.at.path())
                     .addKeyValue("observed", leaf.observed)
-                    .addKeyValue("reason", reason).log("not latched");
+                    .addKeyValue("reason", reason)
+                    .log("not latched");
         }
         leaf.alert = reason;
     }

@@ -220,7 +220,10 @@ public final class RepositoryController implements Controller {
 
     private void failed(String reason) {
         if (!reason.equals(error)) {
-            log.atWarn().addKeyValue("repository", repository.name()).addKeyValue("reason", reason).log("the repository cannot be synchronized");
+            log.atWarn()
+                    .addKeyValue("repository", repository.name())
+                    .addKeyValue("reason", reason)
+                    .log("the repository cannot be synchronized");
         }
         error = reason;
         Duration pause = RETRIES.after(++failures);

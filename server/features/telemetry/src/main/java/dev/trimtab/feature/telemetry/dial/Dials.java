@@ -60,8 +60,8 @@ public final class Dials implements AutoCloseable {
             Path path,
             SchemaNode leaf,
             Status status,
- String error,
- @Nullable String value,
+            String error,
+            @Nullable String value,
             Instant time,
             LeafPattern.@Nullable Found setting) {}
 
@@ -132,8 +132,10 @@ public final class Dials implements AutoCloseable {
                 instance.path(),
                 leaf,
                 reading.status(instance.labels()),
- reading.ambiguous().contains(instance.labels()) ? "Prometheus has several series for this instance" : "",
- Optional.ofNullable(reading.samples().get(instance.labels()))
+                reading.ambiguous().contains(instance.labels())
+                        ? "Prometheus has several series for this instance"
+                        : "",
+                Optional.ofNullable(reading.samples().get(instance.labels()))
                         .flatMap(sample -> Dial.value(leaf, sample))
                         .map(leaf.type()::canonical)
                         .orElse(null),

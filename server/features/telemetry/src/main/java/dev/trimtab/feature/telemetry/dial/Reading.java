@@ -1,14 +1,14 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.TreeMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param time when the samples were asked for
  */
 record Reading(
-        Dials.Status status, Instant since, String problem, Map<Map<String, String>, Double> samples, Set<Map<String, String>> ambiguous, Instant time) {
+        Dials.Status status,
+        Instant since,
+        String problem,
+        Map<Map<String, String>, Double> samples,
+        Set<Map<String, String>> ambiguous,
+        Instant time) {
     private static final int SERIES_MAX = 100_000;
 
     static Reading none(Instant now) {
@@ -34,7 +39,8 @@ record Reading(
             return read(dial, prometheus.query(source, dial.queryForAll()), now);
         } catch (Prometheus.QueryException e) {
             Dials.Status next = e.isOfQuery() ? Dials.Status.FAILED : Dials.Status.UNAVAILABLE;
-            return new Reading(next, next == status ? since : now, String.valueOf(e.getMessage()), samples, ambiguous, time);
+            return new Reading(
+                    next, next == status ? since : now, String.valueOf(e.getMessage()), samples, ambiguous, time);
         }
     }
 
@@ -44,7 +50,7 @@ record Reading(
     }
 
     /** The one that follows this, if the query has this result. */
- Reading read(Dial dial, JsonNode result, Instant now) throws Prometheus.QueryException {
+    Reading read(Dial dial, JsonNode result, Instant now) throws Prometheus.QueryException {
         if (!result.isEmpty()
                 && result.valueStream().allMatch(series -> dial.identify(series).containsValue(""))) {
             throw unfit("no series of the query has all of the labels "

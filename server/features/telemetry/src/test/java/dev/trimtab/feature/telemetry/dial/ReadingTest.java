@@ -1,12 +1,13 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ReadingTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -17,8 +18,8 @@ class ReadingTest {
 
     @Test
     void duplicateSeriesFailOnlyTheirInstance() throws Exception {
-        Dial dial = Dial.parse(json(
-                "{'name': 'load', 'model': 'm', 'path': '/load', 'query': 'load', 'target-label': 'enterprise'}"));
+        Dial dial = Dial.parse(
+                json("{'name': 'load', 'model': 'm', 'path': '/load', 'query': 'load', 'target-label': 'enterprise'}"));
         JsonNode series = json("""
                 [{'metric': {'enterprise': 'north'}, 'value': [1, '5']},
                  {'metric': {'enterprise': 'south'}, 'value': [1, '5']},
