@@ -42,7 +42,7 @@ record CallMemory(RequestMemory memory) implements ServerInterceptor {
         Context charged = Context.current().withValue(REQUEST, request);
         charged.addListener(_ -> request.close(), Runnable::run); // gRPC cancels the context of every call that ends
         return new SimpleForwardingServerCallListener<>(Contexts.interceptCall(charged, call, headers, next)) {
-            /** A unary call is answered here. */
+            // A unary call is answered here.
             @Override
             public void onHalfClose() {
                 ScopedValue.where(WorkingMemory.OF_REQUEST, request).run(super::onHalfClose);
