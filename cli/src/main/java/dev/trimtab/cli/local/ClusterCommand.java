@@ -1,8 +1,10 @@
 package dev.trimtab.cli.local;
 
 import dev.trimtab.client.WrongInputException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,10 +16,12 @@ import picocli.CommandLine.Parameters;
         name = "cluster",
         description = {
             "Creates a cluster of three or five nodes, changes it, and shows how it is.",
-            "It needs the settings cluster-certificate, cluster-key and cluster-authorities, and no login; see docs/cluster.md."
+            "It needs a node's settings, and no login; see docs/cluster.md."
         },
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
+            ClusterCommand.Issue.class,
+            ClusterCommand.NewCa.class,
             ClusterCommand.Init.class,
             ClusterCommand.Join.class,
             ClusterCommand.Status.class,
@@ -51,6 +55,61 @@ final class ClusterCommand {
                 throw new WrongInputException("--wait is " + seconds + "; it must be 0 to " + WAIT_MAX);
             }
             settings.run("cluster", command, node, Integer.toString(seconds), argument);
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "issue",
+            description = {
+                "Writes one file for each node, for its setting cluster-file: address, certificate, key and the data key.",
+                "For a new cluster it makes the CA, and the data key if there is none. It overwrites nothing."
+            })
+    static final class Issue implements Callable<Integer> {
+        @Mixin
+        private final SettingsOption settings = new SettingsOption();
+
+        @Parameters(arity = "1..*", paramLabel = "HOST[:PORT]", description = "where the other nodes reach each one")
+        private List<String> nodes = new ArrayList<>();
+
+        @Option(
+                names = "--ca",
+                paramLabel = "FILE",
+                description = "the CA's certificate and key; default: cluster-ca.pem")
+        private String ca = "cluster-ca.pem";
+
+        @Option(
+                names = "--trust",
+                paramLabel = "FILE",
+                description = "a second CA that the nodes trust, while the CA is changed")
+        private String trusted = "";
+
+        @Option(names = "--into", paramLabel = "FOLDER", description = "for the files; default: the current one")
+        private String folder = "";
+
+        @Option(
+                names = "--days",
+                paramLabel = "DAYS",
+                description = "how long the certificates are valid, 1 to 3650; default: 730")
+        private int days = 730;
+
+        @Override
+        public Integer call() throws Exception {
+            settings.run(Stream.concat(
+                            Stream.of("cluster", "issue", ca, trusted, folder, Integer.toString(days)), nodes.stream())
+                    .toArray(String[]::new));
+            return 0;
+        }
+    }
+
+    @Command(name = "new-ca", description = "Makes a CA that is to replace the cluster's. It overwrites nothing.")
+    static final class NewCa implements Callable<Integer> {
+        @Parameters(paramLabel = "FILE", description = "for its certificate and key")
+        private String file = "";
+
+        @Override
+        public Integer call() throws Exception {
+            Program.SERVER.run(List.of("cluster", "new-ca", "", "", file));
             return 0;
         }
     }

@@ -6,6 +6,7 @@ import dev.trimtab.api.cluster.NodeClient;
 import dev.trimtab.api.cluster.NodeCommand;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.cluster.status.StatusText;
+import dev.trimtab.app.start.NodeFiles;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.store.node.ClusterSettings;
@@ -18,9 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** {@code trimtab cluster}: sends one command to a node, with the cluster's certificate, and prints the answer. */
+/** {@code trimtab cluster}: sends one command to a node, with the cluster's certificate, and prints the answer. Or writes node files. */
 final class ClusterCommand {
     private static final Duration RETRY = Duration.ofMillis(500);
+
+    /** The node asks the others, for up to four of the longest election timeouts. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(5);
 
     private final NodeClient client;
     private final NodeAddress node;
@@ -35,10 +39,20 @@ final class ClusterCommand {
     /**
      * Gives the exit code.
      *
-     * @param words the command, the node's address or an empty text, the seconds to wait for it, and the command's one argument
+     * @param words the command, the node's address or an empty text, the seconds to wait for it, and the command's one argument. Or
+     *     {@code new-ca} and a file. Or {@code issue}, the CA's file, a further trusted one or an empty text, the folder, the days and the nodes
      */
     static int run(List<String> words, Optional<Path> file, Consumer<String> warn) {
+        Consumer<String> say = line -> System.out.println("trimtab: " + line);
         try {
+            if (words.getFirst().equals("new-ca")) {
+                NodeFiles.createCa(Path.of(words.getLast()), say);
+                return 0;
+            }
+            if (words.getFirst().equals("issue")) {
+                nodeFiles(words).write(ServerConfig.read(file, System.getenv(), warn), say);
+                return 0;
+            }
             ClusterSettings.Client settings = ServerConfig.readClusterClient(file, System.getenv(), warn);
             NodeAddress node = words.get(1).isEmpty()
                     ? settings.node()
@@ -53,6 +67,15 @@ final class ClusterCommand {
             System.err.println("trimtab: " + e.getMessage());
             return 1;
         }
+    }
+
+    private static NodeFiles nodeFiles(List<String> words) {
+        return new NodeFiles(
+                words.stream().skip(5).map(NodeAddress::parse).toList(),
+                Path.of(words.get(1)),
+                Optional.of(words.get(2)).filter(name -> !name.isEmpty()).map(Path::of),
+                Path.of(words.get(3)),
+                Integer.parseInt(words.get(4)));
     }
 
     private int run(String name, String argument) throws IOException {
@@ -80,7 +103,11 @@ final class ClusterCommand {
     private <T> T send(NodeCommand command, Class<T> answer) {
         while (true) {
             try {
-                return client.send(node, command, answer, NodeClient.SLOW);
+                return client.send(
+                        node,
+                        command,
+                        answer,
+                        command instanceof NodeCommand.Status ? STATUS_TIMEOUT : NodeClient.SLOW);
             } catch (ClusterException e) {
                 if (!e.isUnreachable() || System.nanoTime() - deadline >= 0) {
                     throw e;

@@ -1,10 +1,12 @@
 package dev.trimtab.app.start;
 
+import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterSettings.Certificates;
 import dev.trimtab.store.node.ClusterSettings.Client;
 import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.node.NodeFile;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -19,28 +21,54 @@ import org.jspecify.annotations.Nullable;
 /** Reads the settings that begin with {@code cluster-}. */
 final class ClusterOptions {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,55}");
-    private static final int JOIN_MAX = 16;
+    static final int JOIN_MAX = 16;
 
     private ClusterOptions() {}
 
     static Client client(ServerConfig.Settings settings) {
         return new Client(
                 certificates(settings).orElseThrow(ClusterOptions::withoutTls),
-                Optional.ofNullable(settings.optional("cluster-address"))
-                        .map(text -> address("cluster-address", text)));
+                ownAddress(settings).map(text -> address("cluster-address", text)));
+    }
+
+    /** The file with the data key: that of {@code data-key}, or else the node file; null for the default. */
+    static @Nullable String dataKey(ServerConfig.Settings settings) {
+        String given = settings.optional("data-key");
+        return given == null ? settings.file("cluster-file").map(Path::toString).orElse(null) : given;
+    }
+
+    private static Optional<NodeFile> nodeFile(ServerConfig.Settings settings) {
+        return settings.file("cluster-file").map(path -> {
+            var file = new NodeFile(CredentialFile.read(path).bytes());
+            if (file.address().isEmpty()) {
+                throw new StartException("setting cluster-file names " + path
+                        + ", which is no whole node file; 'trimtab cluster issue' makes them");
+            }
+            return file;
+        });
+    }
+
+    private static Optional<String> ownAddress(ServerConfig.Settings settings) {
+        return Optional.ofNullable(settings.optional("cluster-address"))
+                .or(() -> nodeFile(settings).flatMap(NodeFile::address));
     }
 
     private static StartException withoutTls() {
         return new StartException(
-                "nodes of a cluster talk with mutual TLS: set cluster-certificate, cluster-key and cluster-authorities");
+                "nodes of a cluster talk with mutual TLS: set cluster-file, or cluster-certificate, cluster-key and cluster-authorities");
     }
 
     private static Optional<Certificates> certificates(ServerConfig.Settings settings) {
         Optional<Path> certificate = settings.file("cluster-certificate");
         Optional<Path> key = settings.file("cluster-key");
         Optional<Path> authorities = settings.file("cluster-authorities");
+        Optional<Path> all = nodeFile(settings).flatMap(_ -> settings.file("cluster-file"));
         if (certificate.isEmpty() && key.isEmpty() && authorities.isEmpty()) {
-            return Optional.empty();
+            return all.map(file -> new Certificates(file, file, file));
+        }
+        if (all.isPresent()) {
+            throw new StartException(
+                    "setting cluster-file replaces cluster-certificate, cluster-key and cluster-authorities; remove them");
         }
         if (certificate.isEmpty() || key.isEmpty() || authorities.isEmpty()) {
             throw new StartException(
@@ -52,10 +80,12 @@ final class ClusterOptions {
     /** Empty for a single node. */
     static Optional<ClusterSettings> read(ServerConfig.Settings settings) {
         Optional<Certificates> tls = certificates(settings);
-        String given = settings.optional("cluster-address");
+        String given = ownAddress(settings).orElse(null);
         String listen = settings.optional("cluster-listen");
         String name = settings.optional("cluster-name");
-        String join = settings.optional("cluster-join");
+        String join = Optional.ofNullable(settings.optional("cluster-join"))
+                .or(() -> nodeFile(settings).flatMap(NodeFile::join))
+                .orElse(null);
         int election = settings.number("cluster-election-timeout-ms", 300, 60_000, 750);
         int snapshot = settings.number("cluster-snapshot-kibibytes", 64, 1 << 20, 32 << 10);
         if (given == null) {

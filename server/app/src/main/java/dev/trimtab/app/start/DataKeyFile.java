@@ -2,6 +2,7 @@ package dev.trimtab.app.start;
 
 import dev.trimtab.core.encryption.DataKey;
 import dev.trimtab.core.start.StartException;
+import dev.trimtab.store.node.NodeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,8 +29,8 @@ public record DataKeyFile(Path path) {
     /** Reads the key of a cluster. A node never makes one: all must have the same. */
     public DataKey readShared() {
         return find().orElseThrow(() -> new StartException("the key file " + path
-                + " is missing, and all nodes of a cluster need the same: copy it here, or for a new cluster make one with"
-                + " 'openssl rand -base64 32'"));
+                + " is missing, and all nodes of a cluster need the same: copy it here, or use a node file of"
+                + " 'trimtab cluster issue'"));
     }
 
     /** Makes a key for new data; one that is there already is used. */
@@ -43,20 +44,33 @@ public record DataKeyFile(Path path) {
                 + " ; keep a copy elsewhere, for without it nobody can read the data or a backup";
     }
 
+    /** The key as a node file gets it. */
+    byte[] bytes() {
+        return content().map(DataKeyFile::decode).orElseThrow();
+    }
+
     private Optional<DataKey> find() {
         try {
-            return new PrivateFile(path).read().map(this::decoded);
+            return content().map(DataKeyFile::decode).map(DataKey::new);
+        } catch (IllegalArgumentException _) { // without the content
+            throw new StartException("the key file " + path + " does not hold a key: put the right one there");
+        }
+    }
+
+    private Optional<byte[]> content() {
+        try {
+            return new PrivateFile(path).read();
         } catch (IOException e) {
             throw new StartException("the key file " + path + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private DataKey decoded(byte[] text) {
-        try {
-            return new DataKey(Base64.getDecoder().decode(new String(text, StandardCharsets.US_ASCII).strip()));
-        } catch (IllegalArgumentException _) { // without the content
-            throw new StartException("the key file " + path + " does not hold a key: put the right one there");
-        }
+    /** The file has the key alone, or is a node file. */
+    private static byte[] decode(byte[] text) {
+        return Base64.getDecoder()
+                .decode(new NodeFile(text)
+                        .dataKey()
+                        .orElseGet(() -> new String(text, StandardCharsets.US_ASCII).strip()));
     }
 
     private DataKey make() {
@@ -64,7 +78,7 @@ public record DataKeyFile(Path path) {
         new SecureRandom().nextBytes(key);
         try {
             new PrivateFile(path)
-                    .write((Base64.getEncoder().encodeToString(key) + "\n").getBytes(StandardCharsets.US_ASCII));
+                    .create((Base64.getEncoder().encodeToString(key) + "\n").getBytes(StandardCharsets.US_ASCII));
             return new DataKey(key);
         } catch (IOException e) {
             throw new StartException("the key file " + path + " cannot be written: " + e.getMessage(), e);

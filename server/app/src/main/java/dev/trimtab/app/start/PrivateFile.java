@@ -7,7 +7,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -17,7 +16,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A small file with secrets: only its owner may read it (mode 600), and a reader sees the old content or the new one. */
+/** A small file with secrets: only its owner may read it (mode 600), and a reader sees all of it or nothing. */
 record PrivateFile(Path path) {
     private static final Logger log = LoggerFactory.getLogger(PrivateFile.class);
     private static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rw-------");
@@ -51,8 +50,8 @@ record PrivateFile(Path path) {
         }
     }
 
-    /** Replaces the file in one step, and returns when the disk has it. */
-    void write(byte[] content) throws IOException {
+    /** Makes the file in one step, and returns when the disk has it. Fails if it exists. */
+    void create(byte[] content) throws IOException {
         Path folder = path.toAbsolutePath().getParent();
         if (folder == null) {
             throw new IOException(path + " is no file");
@@ -67,7 +66,7 @@ record PrivateFile(Path path) {
                 }
                 channel.force(true);
             }
-            Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(draft, path);
         } finally {
             Files.deleteIfExists(draft);
         }
