@@ -5,10 +5,13 @@ import dev.trimtab.api.cluster.LocalNode;
 import dev.trimtab.api.cluster.NodeClient;
 import dev.trimtab.api.cluster.NodeCommands;
 import dev.trimtab.api.cluster.Routing;
+import dev.trimtab.api.cluster.inventory.Certificates;
+import dev.trimtab.api.cluster.inventory.NodeInventory;
 import dev.trimtab.api.cluster.status.Role;
 import dev.trimtab.api.gnmi.GnmiFront;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.metrics.CertificateMetrics;
 import dev.trimtab.api.metrics.ClusterMetrics;
 import dev.trimtab.api.rest.RestFront;
 import dev.trimtab.app.start.ServerConfig;
@@ -22,6 +25,7 @@ import dev.trimtab.store.raft.RaftMember;
 import dev.trimtab.store.raft.RaftSettings;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -63,7 +67,11 @@ final class ClusterNode {
         var roles = new Roles(config, node, routing, this::lead);
         NodeClient client =
                 parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
-        this.view = new ClusterView(node, roles, routing, client);
+        Certificates certificates = config.certificates().watch(config.credentials());
+        var inventory = new NodeInventory(
+                config.plugins().folder(), config.credentials(), certificates, tls, Clock.systemUTC());
+        parts.keep(instruments.metrics().add(new CertificateMetrics(certificates::ends))::run);
+        this.view = new ClusterView(node, roles, routing, client, inventory);
         var commands = new NodeCommands(
                 node, roles, routing, view, client, config.data().resolve("audit"));
         try {

@@ -1,11 +1,11 @@
 package dev.trimtab.app;
 
+import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.cluster.LocalNode;
 import dev.trimtab.api.cluster.NodeServices;
 import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.raft.MemberStore;
@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Roles implements NodeServices, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Roles.class);
-    private static final Principal OPERATOR = new Principal("", Set.of(), "cluster certificate");
+
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final ServerConfig config;
@@ -225,12 +224,19 @@ final class Roles implements NodeServices, AutoCloseable {
     }
 
     @Override
-    public void audit(String what) {
-        Running now = running;
-        if (now != null) {
-            now.standby()
-                    .audit()
-                    .record(new AuditEvent(OPERATOR, AuditEvent.Action.ADMINISTER, what, AuditEvent.Outcome.DONE));
+    public void audit(AuditEvent event) {
+        changing.lock();
+        try {
+            Running now = running;
+            if (now == null) {
+                AuditLog.append(config.data().resolve("audit"), config.audit(), event);
+            } else {
+                now.standby().audit().record(event);
+            }
+        } catch (IOException e) {
+            log.atError().setCause(e).log("the audit log cannot be written");
+        } finally {
+            changing.unlock();
         }
     }
 

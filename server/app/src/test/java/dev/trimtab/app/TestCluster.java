@@ -12,6 +12,7 @@ import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.cluster.status.NodeStatus;
 import dev.trimtab.api.cluster.status.Role;
 import dev.trimtab.app.start.DataKeyFile;
+import dev.trimtab.app.start.NodeFiles;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
@@ -30,8 +31,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Nodes of a cluster in this process. */
 public final class TestCluster implements AutoCloseable {
@@ -41,7 +45,10 @@ public final class TestCluster implements AutoCloseable {
 
     private final Path folder;
     private final TestCertificate certificate;
-    private final NodeClient client;
+    private NodeClient client;
+    private @Nullable Path own;
+    private final Map<Integer, String> hosts = new HashMap<>();
+    private final Map<Integer, Path> nodeFiles = new HashMap<>();
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<Integer, Integer> ports = new HashMap<>();
     private final Map<Integer, Server> servers = new HashMap<>();
@@ -64,7 +71,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     NodeAddress address(int node) {
-        return new NodeAddress("127.0.0.1", ports.computeIfAbsent(node, _ -> TestPorts.free()));
+        return new NodeAddress(
+                hosts.getOrDefault(node, "127.0.0.1"), ports.computeIfAbsent(node, _ -> TestPorts.free()));
     }
 
     Path folder(int node) {
@@ -81,7 +89,58 @@ public final class TestCluster implements AutoCloseable {
         settings.put("cluster-authorities", certificate.certificate().toString());
         settings.put("cluster-election-timeout-ms", "2000");
         settings.put("commit-timeout-ms", "30000"); // a request to a node without a quorum waits this long
+        settings.put("credentials", folder(node).resolve("credentials").toString());
+        if (nodeFiles.containsKey(node)) {
+            Set.of("data-key", "cluster-address", "cluster-certificate", "cluster-key", "cluster-authorities")
+                    .forEach(settings::remove);
+            settings.put("cluster-file", nodeFiles.get(node).toString());
+            settings.put("cluster-listen", "127.0.0.1");
+        }
         return settings;
+    }
+
+    /** The others reach a node by this name. It needs a node file then. */
+    void name(int node, String host) {
+        hosts.put(node, host);
+    }
+
+    /** Writes the node file of a node into a folder, with the CA of this name, which is made if it is missing. */
+    Path issue(int node, String into, String ca, Optional<String> trusted, int days) throws IOException {
+        Path to = folder.resolve(into);
+        var settings = Map.of(
+                "data",
+                folder.resolve("none").toString(),
+                "data-key",
+                folder.resolve("data.key").toString());
+        NodeAddress address = address(node);
+        new NodeFiles(List.of(address), folder.resolve(ca), trusted.map(folder::resolve), to, days)
+                .write(ServerConfig.parse(settings), _ -> {});
+        return to.resolve(address.host() + "_" + address.port() + ".pem");
+    }
+
+    /** The node starts with this file from now on, and commands are sent with it. */
+    void use(int node, Path file) {
+        nodeFiles.put(node, file);
+        own = file;
+        reconnect();
+    }
+
+    /** Drops the connections over which commands are sent. */
+    void reconnect() {
+        client.close();
+        client = client(Objects.requireNonNull(own));
+    }
+
+    static NodeClient client(Path nodeFile) {
+        return new NodeClient(new ClusterTls(new ClusterSettings.Certificates(nodeFile, nodeFile, nodeFile)));
+    }
+
+    /** Gives nodes 1 to {@code size} node files of the CA {@code ca.pem}. */
+    TestCluster withNodeFiles(int size) throws IOException {
+        for (int node = 1; node <= size; node++) {
+            use(node, issue(node, "first", "ca.pem", Optional.empty(), 730));
+        }
+        return this;
     }
 
     void start(int node) {

@@ -3,12 +3,17 @@ package dev.trimtab.api.cluster;
 import dev.trimtab.api.audit.AuditFilter;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.audit.AuditMerge;
+import dev.trimtab.api.cluster.status.Answer;
 import dev.trimtab.api.cluster.status.ClusterStatus;
+import dev.trimtab.api.cluster.status.Inventory;
 import dev.trimtab.api.cluster.status.NodeStatus;
 import dev.trimtab.core.audit.AuditQuery;
 import dev.trimtab.store.node.NodeAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the members how they are, and for their audit events. It needs no leader. Thread-safe. */
 public final class ClusterView {
@@ -18,41 +23,59 @@ public final class ClusterView {
     private final NodeServices services;
     private final Routing routing;
     private final NodeClient client;
+    private final Supplier<Inventory> inventory;
 
-    public ClusterView(LocalNode node, NodeServices services, Routing routing, NodeClient client) {
+    public ClusterView(
+            LocalNode node, NodeServices services, Routing routing, NodeClient client, Supplier<Inventory> inventory) {
         this.node = node;
         this.services = services;
         this.routing = routing;
         this.client = client;
+        this.inventory = inventory;
     }
 
     public NodeStatus self() {
-        return node.describe(routing.isReady(), services.problem());
+        return node.describe(routing.isReady(), services.problem(), inventory.get());
     }
 
     public ClusterStatus status() {
+        long asked = System.currentTimeMillis();
         NodeStatus self = self();
+        var own = new Answer(self, asked, System.currentTimeMillis());
         if (!self.hasMember(self.name())) {
-            return ClusterStatus.of(self, List.of(ClusterStatus.Node.of(self)));
+            return ClusterStatus.of(self, List.of(own.among(List.of(own))));
         }
-        return ClusterStatus.of(self, NodeClient.askAll(self.members(), member -> ask(member, self)));
+        List<Reply> replies = NodeClient.askAll(
+                self.members(),
+                member -> member.name().equals(self.name()) ? new Reply(member, own, "") : ask(member, self));
+        List<Answer> answers =
+                replies.stream().map(Reply::answer).filter(Objects::nonNull).toList();
+        return ClusterStatus.of(
+                self, replies.stream().map(reply -> reply.among(answers)).toList());
     }
 
-    private ClusterStatus.Node ask(NodeStatus.Member member, NodeStatus self) {
+    /** A member's answer, or why there is none. */
+    private record Reply(NodeStatus.Member member, @Nullable Answer answer, String problem) {
+        ClusterStatus.Node among(List<Answer> all) {
+            return answer == null ? ClusterStatus.Node.unreachable(member, problem) : answer.among(all);
+        }
+    }
+
+    private Reply ask(NodeStatus.Member member, NodeStatus self) {
         try {
-            NodeStatus answer =
-                    member.name().equals(self.name()) ? self : client.describe(NodeAddress.parse(member.address()));
+            long asked = System.currentTimeMillis();
+            NodeStatus answer = client.describe(NodeAddress.parse(member.address()));
             if (answer.cluster().isEmpty()) {
-                return ClusterStatus.Node.unreachable(member, "a node with an empty data folder has its address");
+                return new Reply(member, null, "a node with an empty data folder has its address");
             }
             if (!answer.cluster().equals(self.cluster())) {
-                return ClusterStatus.Node.unreachable(member, "a node of another cluster has its address");
+                return new Reply(member, null, "a node of another cluster has its address");
             }
             return answer.name().equals(member.name())
-                    ? ClusterStatus.Node.of(answer)
-                    : ClusterStatus.Node.unreachable(member, "member " + answer.name() + " has its address");
+                    ? new Reply(member, new Answer(answer, asked, System.currentTimeMillis()), "")
+                    : new Reply(member, null, "member " + answer.name() + " has its address");
         } catch (ClusterException e) {
-            return ClusterStatus.Node.unreachable(member, String.valueOf(e.getMessage()));
+            return new Reply(member, null, String.valueOf(e.getMessage()));
         }
     }
 

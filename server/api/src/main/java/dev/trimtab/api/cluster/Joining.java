@@ -30,7 +30,7 @@ final class Joining {
         this.client = client;
     }
 
-    synchronized NodeCommand.Done init(boolean ifMissing) throws IOException {
+    synchronized NodeCommand.Done init(boolean ifMissing, CommandAudit.Attempt attempt) throws IOException {
         Optional<String> existing = node.membership()
                 .map(known -> "this node is a member of cluster " + known.cluster() + " already")
                 .or(() -> membersToJoin().stream()
@@ -44,8 +44,8 @@ final class Joining {
             lines.add(existing.get());
         } else {
             node.createCluster();
+            attempt.done("cluster init");
             awaitLeading();
-            services.audit("cluster init");
             NodeStatus self = view.self();
             lines.add("cluster " + self.cluster() + " is created, with " + self.name() + " as its first member");
         }
@@ -123,7 +123,7 @@ final class Joining {
         node.beginJoining(UUID.fromString(admitted.lines().getFirst()));
     }
 
-    synchronized NodeCommand.Done recover() {
+    synchronized NodeCommand.Done recover(CommandAudit.Attempt attempt) {
         if (!node.isVoting()) {
             throw new ClusterException("this node is no member of a cluster, so it has nothing to recover");
         }
@@ -148,8 +148,8 @@ final class Joining {
                 throw new ClusterException("nothing was recovered: " + e.getMessage());
             }
         });
+        attempt.done("cluster recover");
         awaitLeading();
-        services.audit("cluster recover");
         NodeStatus self = view.self();
         return new NodeCommand.Done(List.of(
                 self.name() + " is the only member of the new cluster " + self.cluster() + ", at transaction "

@@ -1,6 +1,7 @@
 package dev.trimtab.api.cluster;
 
 import com.google.common.base.Throwables;
+import dev.trimtab.api.cluster.status.Inventory;
 import dev.trimtab.api.cluster.status.NodeStatus;
 import dev.trimtab.api.cluster.status.Role;
 import dev.trimtab.core.start.StartException;
@@ -189,7 +190,7 @@ public final class LocalNode implements AutoCloseable {
         return failure;
     }
 
-    NodeStatus describe(boolean isReady, String problemOfServices) {
+    NodeStatus describe(boolean isReady, String problemOfServices, Inventory inventory) {
         Optional<RaftMember> running = member();
         boolean isDiskFull = running.filter(RaftMember::isDiskFull).isPresent();
         return new NodeStatus(
@@ -207,7 +208,8 @@ public final class LocalNode implements AutoCloseable {
                 isDiskFull ? "its disk is nearly full" : problem.isEmpty() ? problemOfServices : problem,
                 running.map(RaftMember::peers).orElse(List.of()).stream()
                         .map(peer -> new NodeStatus.Member(peer.name(), peer.address()))
-                        .toList());
+                        .toList(),
+                inventory);
     }
 
     private Role role() {

@@ -24,6 +24,7 @@ final class Maintenance {
     private static final Duration RESTART_WINDOW = Duration.ofMinutes(1);
 
     private final List<Long> restarts = new ArrayList<>();
+    private final LeaderPreference preference = new LeaderPreference(System::nanoTime);
     private final LocalNode node;
     private final NodeServices services;
     private final ClusterView view;
@@ -114,7 +115,7 @@ final class Maintenance {
         }
     }
 
-    /** On the leader: hands over if its disk is full, and sees an upgrade through. */
+    /** On the leader: hands over if its disk is full or it lacks something, and sees an upgrade through. */
     void checkLeader() {
         MemberStore leading = services.leading().orElse(null);
         RaftMember member = node.member().orElse(null);
@@ -127,9 +128,16 @@ final class Maintenance {
             throw new UncheckedIOException(e);
         }
         if (member.isDiskFull()) {
-            leader.findSuccessor(view.status()).ifPresent(leader::transfer);
-        } else if (member.version() < node.settings().versionKnown()) {
+            LeaderCommands.findSuccessor(view.status()).ifPresent(to -> leader.handOver(to, "its disk is nearly full"));
+            return;
+        }
+        if (member.version() < node.settings().versionKnown()) {
             upgrade(leading, view.status());
+        }
+        if (!leading.isOver() && !leader.isBusy()) {
+            preference
+                    .successor(member.name(), member.term(), view::status)
+                    .ifPresent(to -> leader.handOver(to, "it lacks a plugin or credentials"));
         }
     }
 
@@ -144,9 +152,9 @@ final class Maintenance {
             leading.raiseVersion(ofAll);
             log.atInfo().addKeyValue("version", ofAll).log("all members are upgraded; the cluster's version is raised");
         } else {
-            leader.findSuccessor(status)
+            LeaderCommands.findSuccessor(status)
                     .filter(other -> other.version() < known)
-                    .ifPresent(leader::transfer);
+                    .ifPresent(to -> leader.handOver(to, "an older release leads during an upgrade"));
         }
     }
 }

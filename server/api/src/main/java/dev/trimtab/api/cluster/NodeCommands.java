@@ -6,6 +6,7 @@ import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.store.node.NodeAddress;
+import dev.trimtab.store.raft.RaftMember;
 import dev.trimtab.store.version.Versions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +27,7 @@ public final class NodeCommands extends Handler.Abstract {
     private static final Logger log = LoggerFactory.getLogger(NodeCommands.class);
     private static final int BODY_BYTES_MAX = 64 << 10;
     private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration LOG_POLL = Duration.ofMillis(100);
     /** Longer than an election and the start of the leader's services. */
     private static final Duration LEADER_WAIT = Duration.ofSeconds(20);
 
@@ -37,6 +39,8 @@ public final class NodeCommands extends Handler.Abstract {
     private final Joining joining;
     private final LeaderCommands leader;
     private final Maintenance maintenance;
+    private final CommandAudit audit;
+    private final ClusterLog changes;
 
     public NodeCommands(
             LocalNode node,
@@ -51,7 +55,9 @@ public final class NodeCommands extends Handler.Abstract {
         this.client = client;
         this.auditFolder = auditFolder;
         this.joining = new Joining(node, services, routing, view, client);
-        this.leader = new LeaderCommands(node, services, view, client);
+        this.audit = new CommandAudit(services);
+        this.changes = new ClusterLog(node.settings().electionTimeout());
+        this.leader = new LeaderCommands(node, services, view, client, audit);
         this.maintenance = new Maintenance(node, services, view, joining, leader, client);
     }
 
@@ -60,6 +66,10 @@ public final class NodeCommands extends Handler.Abstract {
         return List.of(
                 Periodic.onEveryNode("cluster-snapshots", POLL, maintenance::compact),
                 Periodic.onEveryNode("cluster-membership", POLL, maintenance::checkMembership),
+                Periodic.onEveryNode(
+                        "cluster-connections", POLL, () -> node.member().ifPresent(RaftMember::dropDeadConnections)),
+                Periodic.onEveryNode(
+                        "cluster-log", LOG_POLL, () -> node.member().ifPresent(changes::check)),
                 Periodic.onEveryNode("cluster-leader", POLL, maintenance::checkLeader));
     }
 
@@ -67,7 +77,7 @@ public final class NodeCommands extends Handler.Abstract {
     public void handOver() {
         try {
             if (routing.current() instanceof Routing.Local) {
-                leader.findSuccessor(view.status()).ifPresent(leader::transfer);
+                LeaderCommands.findSuccessor(view.status()).ifPresent(to -> leader.handOver(to, "it stops"));
             }
         } catch (ClusterException e) {
             log.atWarn().addKeyValue("reason", e.getMessage()).log("the leader stops without a successor");
@@ -84,7 +94,7 @@ public final class NodeCommands extends Handler.Abstract {
         String answer;
         try {
             boolean isRelayed = Boolean.parseBoolean(request.getHeaders().get(NodeClient.RELAYED));
-            answer = NodeClient.JSON.writeValueAsString(run(read(body), isRelayed));
+            answer = NodeClient.JSON.writeValueAsString(run(read(body), Caller.of(request), isRelayed));
         } catch (ClusterException | FailureException | StartException | IllegalArgumentException | IOException e) {
             response.setStatus(409);
             answer = String.valueOf(e.getMessage());
@@ -103,27 +113,44 @@ public final class NodeCommands extends Handler.Abstract {
         }
     }
 
-    private Object run(NodeCommand command, boolean isRelayed) throws IOException {
+    private Object run(NodeCommand command, Caller caller, boolean isRelayed) throws IOException {
         return switch (command) {
             case NodeCommand.Describe _ -> view.self();
             case NodeCommand.Status _ -> view.status();
-            case NodeCommand.Init(boolean ifMissing) -> joining.init(ifMissing);
-            case NodeCommand.Join(String through) -> joining.join(NodeAddress.parse(through));
-            case NodeCommand.Recover _ -> joining.recover();
+            case NodeCommand.Init(boolean ifMissing) ->
+                audit.run(caller, command, attempt -> joining.init(ifMissing, attempt));
+            case NodeCommand.Join(String through) -> audit.run(caller, command, attempt -> join(through, attempt));
+            case NodeCommand.Recover _ -> audit.run(caller, command, joining::recover);
             case NodeCommand.SearchAudit(AuditFilter filter) -> filter.search(auditFolder);
-            case NodeCommand.ForLeader forLeader -> atLeader(forLeader, isRelayed);
+            case NodeCommand.ForLeader forLeader -> atLeader(forLeader, caller, isRelayed);
         };
     }
 
-    private NodeCommand.Done atLeader(NodeCommand.ForLeader command, boolean isRelayed) throws IOException {
+    private NodeCommand.Done join(String through, CommandAudit.Attempt attempt) throws IOException {
+        boolean wasMember = node.isVoting();
+        NodeCommand.Done done = joining.join(NodeAddress.parse(through));
+        if (!wasMember) {
+            attempt.done("cluster join " + through);
+        }
+        return done;
+    }
+
+    private NodeCommand.Done atLeader(NodeCommand.ForLeader command, Caller caller, boolean isRelayed)
+            throws IOException {
         if (!node.isVoting()) {
-            throw new ClusterException("node " + node.settings().address() + " is no member of a cluster");
+            return refuse(command, caller, "node " + node.settings().address() + " is no member of a cluster");
         }
         return switch (routing.await(System.nanoTime() + LEADER_WAIT.toNanos(), isRelayed)) {
-            case Routing.Local _ -> leader.run(command);
-            case Routing.Remote(NodeAddress other) -> client.relay(other, command);
+            case Routing.Local _ -> leader.run(command, caller);
+            case Routing.Remote(NodeAddress other) -> client.relay(other, command, caller);
             case Routing.None _ ->
-                throw new ClusterException("the cluster has no leader now: see 'trimtab cluster status'");
+                refuse(command, caller, "the cluster has no leader now: see 'trimtab cluster status'");
         };
+    }
+
+    private NodeCommand.Done refuse(NodeCommand command, Caller caller, String why) throws IOException {
+        return audit.run(caller, command, _ -> {
+            throw new ClusterException(why);
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.api.cluster;
 
+import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.store.raft.MemberStore;
 import java.util.Optional;
 
@@ -17,6 +18,6 @@ public interface NodeServices {
     /** Runs {@code work} while they are closed. */
     void whileClosed(Runnable work);
 
-    /** Records what an operator did in the audit log, if that is open. */
-    void audit(String what);
+    /** Adds to this node's audit log, also while they are closed. Waits while they start or close. */
+    void audit(AuditEvent event);
 }

@@ -22,6 +22,9 @@ final class LeaderChannel implements AutoCloseable {
 
     private static final Duration RECONNECT = Duration.ofMillis(200);
 
+    /** Finds a connection that has died while the leader stays. */
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
+
     private final ClusterTls tls;
     private final Routing routing;
     private volatile @Nullable Open open;
@@ -59,6 +62,9 @@ final class LeaderChannel implements AutoCloseable {
                 .proxyDetector(_ -> null)
                 .directExecutor()
                 .disableRetry()
+                .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveTimeout(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveWithoutCalls(true)
                 .build();
         channel.getState(true);
         return channel;

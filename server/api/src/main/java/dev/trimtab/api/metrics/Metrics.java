@@ -26,6 +26,7 @@ public final class Metrics {
         0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30
     };
 
+    private final OverloadLog overload = new OverloadLog();
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Histogram calls = histogram("call", "Calls of clients, until their answer", "edge", "method", "code");
     private final Histogram stages = histogram("commit_stage", "Stages of a change, until it is durable", "stage");
@@ -86,6 +87,9 @@ public final class Metrics {
     /** No label may hold anything that a client has chosen. */
     public void call(String edge, String method, String code, long nanos) {
         calls.labelValues(edge, method, code).observe(Unit.nanosToSeconds(nanos));
+        if (code.equals("503") || code.equals("UNAVAILABLE")) {
+            overload.callFailed();
+        }
     }
 
     /** Counts a subscription that begins (1) or ends (-1). */
@@ -101,6 +105,9 @@ public final class Metrics {
             default -> "refused";
         };
         commands.labelValues(outcome).inc();
+        if (failure instanceof Failure.Unavailable || failure instanceof Failure.OutcomeUnknown) {
+            overload.changeFailed(measured, failure);
+        }
         for (Stopwatch.Stage stage : measured) {
             stages.labelValues(stage.name()).observe(Unit.nanosToSeconds(stage.end() - stage.start()));
         }

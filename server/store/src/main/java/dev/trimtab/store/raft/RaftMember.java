@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -56,6 +57,7 @@ public final class RaftMember implements AutoCloseable {
     private final RaftServer.Division division;
     private final DivisionInfo info;
     private final RaftGroupId group;
+    private final RatisConnections connections;
     /** What it had at its start. Checkpoints may be as new as that. */
     private final long lastIndexAtStart;
 
@@ -110,6 +112,7 @@ public final class RaftMember implements AutoCloseable {
             throw e;
         }
         this.info = division.getInfo();
+        this.connections = new RatisConnections(division, machine, cluster.electionTimeout());
         this.lastIndexAtStart = division.getRaftLog().getNextIndex() - 1;
     }
 
@@ -135,6 +138,18 @@ public final class RaftMember implements AutoCloseable {
         return leader == null || !info.isAlive()
                 ? Optional.empty()
                 : Optional.ofNullable(division.getRaftConf().getPeer(leader)).map(Peer::of);
+    }
+
+    /** On a leader, how long each follower has not answered; otherwise empty. */
+    public Map<Peer, Duration> silences() {
+        return connections.silences();
+    }
+
+    /** Has Raft connect anew to members whose machines may have died. Called again and again, by one thread; it may take seconds. */
+    public void dropDeadConnections() {
+        if (isRunning()) {
+            connections.dropDead();
+        }
     }
 
     public long term() {

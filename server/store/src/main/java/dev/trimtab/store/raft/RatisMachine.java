@@ -47,7 +47,7 @@ final class RatisMachine extends BaseStateMachine {
     private final AtomicLong bytesSinceSnapshot = new AtomicLong();
     private final AtomicBoolean isInstalling = new AtomicBoolean();
 
-    private volatile long sentAt = System.nanoTime() - CATCH_UP.toNanos();
+    private volatile long sentAt = System.nanoTime() - Duration.ofDays(1).toNanos();
 
     RatisMachine(DataFolder data, Membership membership, ClusterReplica state) {
         this.state = state;
@@ -169,9 +169,13 @@ final class RatisMachine extends BaseStateMachine {
         sentAt = System.nanoTime();
     }
 
+    boolean hasSentWithin(Duration time) {
+        return System.nanoTime() - sentAt < time.toNanos();
+    }
+
     /** A member that is sent a snapshot needs the log after it. So the next one waits, or a slow member would never catch up. */
     boolean isSnapshotDue(long logBytes) {
-        boolean isSending = System.nanoTime() - sentAt < CATCH_UP.toNanos();
+        boolean isSending = hasSentWithin(CATCH_UP);
         return bytesSinceSnapshot.get() >= (isSending ? LONGER_WHILE_SENDING * logBytes : logBytes);
     }
 

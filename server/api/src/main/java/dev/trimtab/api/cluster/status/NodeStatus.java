@@ -1,6 +1,7 @@
 package dev.trimtab.api.cluster.status;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node says of itself. Nodes of two releases exchange it, so fields are only added.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param clusterVersion the version that the cluster writes
  * @param problem what keeps it from working; empty if nothing does
  * @param members as far as it knows
+ * @param inventory null from a node of an earlier release
  */
 public record NodeStatus(
         String process,
@@ -29,7 +31,8 @@ public record NodeStatus(
         int version,
         int clusterVersion,
         String problem,
-        List<Member> members) {
+        List<Member> members,
+        @Nullable Inventory inventory) {
     public NodeStatus {
         members = List.copyOf(members);
     }

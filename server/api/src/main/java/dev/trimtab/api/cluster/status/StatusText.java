@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The status of a cluster for people: a table of the nodes, and a sentence on what may fail. */
+/** The status of a cluster for people: tables of the nodes and their certificates, the warnings, and a sentence on what may fail. */
 public final class StatusText {
     private StatusText() {}
 
@@ -27,7 +27,24 @@ public final class StatusText {
                         node.release(),
                         node.problem())));
         return "Cluster " + status.cluster() + ", version " + status.version() + "\n\n" + table(rows) + "\n\n"
-                + verdict(status);
+                + certificates(status) + warnings(status) + verdict(status);
+    }
+
+    private static String certificates(ClusterStatus status) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("MEMBER", "CERTIFICATE", "EXPIRES", "SUBJECT"));
+        status.nodes()
+                .forEach(node -> node.certificates()
+                        .forEach(one -> rows.add(List.of(node.name(), one.use(), one.ends(), one.subject()))));
+        return rows.size() == 1 ? "" : table(rows) + "\n\n";
+    }
+
+    private static String warnings(ClusterStatus status) {
+        String lines = status.nodes().stream()
+                .flatMap(node ->
+                        node.warnings().stream().map(warning -> "Warning for " + node.name() + ": " + warning + ".\n"))
+                .collect(Collectors.joining());
+        return lines.isEmpty() ? "" : lines + "\n";
     }
 
     private static String verdict(ClusterStatus status) {

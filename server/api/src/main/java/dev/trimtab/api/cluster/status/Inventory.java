@@ -1,0 +1,14 @@
+package dev.trimtab.api.cluster.status;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node has on its own disk, and its clock.
+ *
+ * @param timeMillis its clock when it answered
+ * @param files {@code plugin NAME}, {@code credentials NAME} and {@code credentials NAME/FILE}; null if there are too many to compare
+ * @param warnings what it knows by itself, as sentences
+ */
+public record Inventory(
+        long timeMillis, @Nullable List<String> files, List<CertificateEnd> certificates, List<String> warnings) {}
