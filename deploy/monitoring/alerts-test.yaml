@@ -42,6 +42,28 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 40m
         exp_samples: [{labels: '{alertname="TrimtabMemberNotReady"}', value: 1}]
+  - name: TrimtabFrequentElections
+    interval: 1m
+    input_series: # a rolling restart, then one election a minute
+      - series: 'trimtab_cluster_term{job="trimtab",instance="a"}'
+        values: '1 2 3 4x20 5+1x30'
+    alert_rule_test:
+      - {eval_time: 20m, alertname: TrimtabFrequentElections, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="TrimtabFrequentElections"}', value: 1}]
+  - name: TrimtabCertificateExpiring
+    interval: 1m
+    input_series: # ends after 21 days and 20 minutes
+      - series: 'trimtab_certificate_expiry_timestamp_seconds{instance="a",use="cluster-certificate"}'
+        values: '1815600x60'
+    alert_rule_test:
+      - {eval_time: 19m, alertname: TrimtabCertificateExpiring, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="TrimtabCertificateExpiring"}', value: 1}]
   - name: TrimtabChangesFailing
     interval: 1m
     input_series:

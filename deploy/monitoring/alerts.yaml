@@ -23,6 +23,20 @@ groups:
         annotations:
           summary: 'Only {{ $value }} members of the cluster are ready.'
           runbook: docs/runbooks.md#trimtabmembernotready
+      - alert: TrimtabFrequentElections
+        expr: max by (job) (changes(trimtab_cluster_term[30m])) > 4
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The cluster has had at least {{ $value }} elections in 30 minutes.'
+          runbook: docs/runbooks.md#trimtabfrequentelections
+      - alert: TrimtabCertificateExpiring
+        expr: trimtab_certificate_expiry_timestamp_seconds - time() < 21 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate of {{ $labels.use }} on {{ $labels.instance }} ends within 21 days, or has ended.'
+          runbook: docs/runbooks.md#trimtabcertificateexpiring
       - alert: TrimtabChangesFailing
         expr: |
           sum by (instance) (rate(trimtab_changes_total{outcome="failed"}[5m]))

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes, randomInt } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
@@ -48,6 +48,15 @@ describe('a cluster', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
+  it('shows what a node lacks, and when certificates expire', async () => {
+    const page = await nodes[1].signedIn('nodes', { viewport: { width: 1440, height: 860 } });
+    mkdirSync(join(nodes[0].folder, 'plugins', 'acme'), { recursive: true });
+
+    await page.getByRole('row', { name: /node-2.*needs attention.*it lacks plugin acme/ }).waitFor();
+    await page.getByRole('row', { name: /node-2.*cluster-certificate.*CN=nodes/ }).waitFor();
+    await page.context().close();
+  });
+
   it('shows its nodes on a follower, and what is left after the leader was killed', async () => {
     const page = await nodes[1].signedIn('nodes', { viewport: { width: 1440, height: 860 } });
     await page.getByText('3 of 3 members are ready. 1 node may fail.').waitFor();
@@ -55,7 +64,7 @@ describe('a cluster', () => {
     nodes[0].server.kill('SIGKILL');
 
     await page.getByText('2 of 3 members are ready. No node may fail.').waitFor();
-    assert.match(await page.getByRole('row', { name: /node-1/ }).innerText(), /unreachable/);
+    assert.match(await page.getByRole('row', { name: /node-1.*127\.0\.0\.1/ }).innerText(), /unreachable/);
     assert.deepEqual(await findings(page, width => nodes[1].picture(page, `nodes ${width}`)), []);
     await page.getByRole('link', { name: 'Audit' }).click();
     await page.getByText(/The events of node-1-\w+ are missing/).waitFor();
