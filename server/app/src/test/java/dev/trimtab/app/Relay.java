@@ -52,7 +52,7 @@ final class Relay implements AutoCloseable {
 
     private void connect(Socket outer, int port) throws IOException {
         try {
-            var inner = new Socket(InetAddress.getByName("127.0.0.1"), port);
+            var inner = new Socket(InetAddress.ofLiteral("127.0.0.1"), port);
             sockets.add(inner);
             Thread.ofVirtual().start(() -> copy(outer, inner, port));
             Thread.ofVirtual().start(() -> copy(inner, outer, port));

@@ -48,7 +48,7 @@ final class LeaderPreference {
             return Optional.empty();
         }
         Optional<ClusterStatus.Node> better = LeaderCommands.findSuccessor(status)
-                .filter(other -> LeaderCommands.isPreferred(other, incomplete.get()))
+                .filter(node -> LeaderCommands.isPreferred(node, incomplete.get()))
                 .filter(_ -> now - due >= 0 && now - pausedUntil >= 0);
         if (better.isPresent()) {
             pausedUntil = now + PAUSE.toNanos();
