@@ -110,6 +110,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Signs the certificates of a cluster's nodes. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-core</artifactId>
       <version>${project.version}</version>

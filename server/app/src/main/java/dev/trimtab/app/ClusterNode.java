@@ -4,13 +4,17 @@ import dev.trimtab.api.audit.AuditCopier;
 import dev.trimtab.api.cluster.AuditNodes;
 import dev.trimtab.api.cluster.ClusterView;
 import dev.trimtab.api.cluster.LocalNode;
+import dev.trimtab.api.cluster.MemberHeaps;
 import dev.trimtab.api.cluster.NodeClient;
 import dev.trimtab.api.cluster.NodeCommands;
 import dev.trimtab.api.cluster.Routing;
+import dev.trimtab.api.cluster.inventory.Certificates;
+import dev.trimtab.api.cluster.inventory.NodeInventory;
 import dev.trimtab.api.cluster.status.Role;
 import dev.trimtab.api.gnmi.GnmiFront;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.metrics.CertificateMetrics;
 import dev.trimtab.api.metrics.ClusterMetrics;
 import dev.trimtab.api.rest.RestFront;
 import dev.trimtab.app.start.ServerConfig;
@@ -41,6 +45,7 @@ final class ClusterNode {
     private final LocalNode node;
     private final ClusterView view;
     private final AuditCopier auditCopier;
+    private final Certificates certificates;
     private final GnmiFront gnmi;
     private final RestFront rest;
 
@@ -64,7 +69,11 @@ final class ClusterNode {
         var roles = new Roles(config, node, routing, this::lead);
         NodeClient client =
                 parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
-        this.view = new ClusterView(node, roles, routing, client);
+        this.certificates = config.certificates().watch(config.credentials());
+        var inventory = new NodeInventory(
+                config.plugins().folder(), config.credentials(), certificates, tls, Clock.systemUTC());
+        parts.keep(instruments.metrics().add(new CertificateMetrics(certificates::ends))::run);
+        this.view = new ClusterView(node, roles, routing, client, inventory);
         this.auditCopier = new AuditCopier(
                 config.data().resolve("audit"),
                 config.audit(),
@@ -97,6 +106,10 @@ final class ClusterNode {
         standby.audit().shareThrough(auditCopier);
         Services services = parts.keep(
                 new Services(config, standby, new Services.Host(member, memory, view::status, instruments, say)));
+        parts.keep(certificates.addStored(services::storedCertificates)::run);
+        var heaps = new MemberHeaps(
+                standby.store(), view::heaps, standby.transactions().admission().memory()::heap);
+        parts.keep(standby.supervisor().start(heaps.controller()));
         parts.keep(gnmi.serve(services.platform()));
         parts.keep(rest.serve(services.platform(), services.features()));
         parts.keep(standby.loading().targets().feed()::close); // before the edges: whoever waits for changes returns

@@ -37,7 +37,7 @@ public final class Main {
         } else if (words.equals(List.of("--version"))) {
             System.out.println(Versions.with(ModelLoader.builtIn(), new Adapters().builtIn())
                     .text());
-        } else if (command.equals("cluster") && words.size() == 5) {
+        } else if (command.equals("cluster") && words.size() >= 5) {
             System.exit(ClusterCommand.run(words.subList(1, words.size()), file, warn));
         } else if (command.equals("restore") && words.size() == 2) {
             System.exit(Restore.run(Path.of(words.getLast()), config));

@@ -6,6 +6,7 @@ import dev.trimtab.api.identity.FirstAccounts;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.instruments.TelemetrySettings;
 import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.api.metrics.CertificateMetrics;
 import dev.trimtab.api.rest.RestServer;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.encryption.DataKey;
@@ -64,14 +65,18 @@ public final class Server implements AutoCloseable {
     private void openSingleNode(ServerConfig config, Path data, Instruments instruments, Consumer<String> say)
             throws IOException {
         Clock clock = Clock.systemUTC();
+        var certificates = config.certificates().watch(config.credentials());
+        parts.keep(instruments.metrics().add(new CertificateMetrics(certificates::ends))::run);
         Loading loading = parts.keep(new Loading(config, clock));
         RaftConfigStore store = openStore(config, data, say);
         Standby standby = parts.keep(new Standby(config, loading, store, clock));
         failure = store.failure();
         store.onFsync(instruments.metrics()::fsync);
         var _ = failure.thenRun(standby.supervisor()::markDown);
-        var host = new Services.Host(NAME, RequestMemory.ofHeap(), () -> ClusterStatus.SINGLE_NODE, instruments, say);
+        var host = new Services.Host(
+                NAME, RequestMemory.ofHeap(), () -> ClusterStatus.ofSingleNode(certificates.ends()), instruments, say);
         Services services = parts.keep(new Services(config, standby, host));
+        parts.keep(certificates.addStored(services::storedCertificates)::run);
         standby.startControllers();
         gnmiPort = parts.keep(GnmiServer.start(config.ofGnmi(), services.platform()))
                 .port();

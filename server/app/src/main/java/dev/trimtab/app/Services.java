@@ -14,7 +14,7 @@ import dev.trimtab.api.oidc.OpenIdConnect;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -116,7 +116,12 @@ final class Services implements AutoCloseable {
         return features.all();
     }
 
-    private CredentialSource credentials() {
+    /** The certificates in the store's credentials, each by {@code NAME/FILE}. */
+    Map<String, CredentialFile> storedCertificates() {
+        return credentials().storedCertificates();
+    }
+
+    private ServerCredentials credentials() {
         return new ServerCredentials(config.credentials(), targets);
     }
 

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.client.Destination;
 import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.Origin;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -21,6 +23,7 @@ import org.eclipse.jetty.proxy.ProxyHandler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.HostPort;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +61,15 @@ final class LeaderProxy extends ProxyHandler {
                 var _ = request.abort(new IOException("the leader has changed"));
             }
         });
+        // If its machine has died, the idle connections are dead too, and would be used when its name leads again.
+        for (Destination destination : getHttpClient().getDestinations()) {
+            Origin.Address to = destination.getOrigin().getAddress();
+            if (!(routing.current() instanceof Routing.Remote(NodeAddress leader)
+                    && leader.httpPort() == to.getPort()
+                    && HostPort.normalizeHost(to.getHost()).equals(leader.host()))) {
+                getHttpClient().removeDestination(destination);
+            }
+        }
     }
 
     boolean forward(NodeAddress leader, Request request, Response response, Callback callback) {

@@ -2095,7 +2095,7 @@ paths:
               schema:
                 title: ClusterStatus
                 type: object
-                required: [cluster, leader, version, quorum, may-fail, nodes]
+                required: [cluster, leader, version, quorum, may-fail, nodes, certificates]
                 properties:
                   cluster: {type: string, description: Its id.}
                   leader: {type: string, description: The name of the member that leads.}
@@ -2107,7 +2107,7 @@ paths:
                     items:
                       title: ClusterNode
                       type: object
-                      required: [name, address, role, ready, term, transaction, release, version, problem]
+                      required: [name, address, role, ready, term, transaction, release, version, problem, lacks, warnings, certificates]
                       properties:
                         name: {type: string}
                         address: {type: string}
@@ -2118,6 +2118,10 @@ paths:
                         release: {type: string}
                         version: {type: integer, description: The newest cluster version that it knows.}
                         problem: {type: string, description: Empty if it has none.}
+                        lacks: {type: array, items: {type: string}, description: Up to 20 plugins and credentials that another member has in its folders.}
+                        warnings: {type: array, items: {type: string}, description: 'Sentences on what it lacks, its clock and its certificates.'}
+                        certificates: {type: array, items: {$ref: '#/components/schemas/CertificateEnd'}}
+                  certificates: {type: array, items: {$ref: '#/components/schemas/CertificateEnd'}, description: Those of a single node.}
   /metrics:
     get:
       operationId: getMetrics
@@ -2730,6 +2734,14 @@ components:
       content:
         application/problem+json: {schema: {$ref: '#/components/schemas/ApiProblem'}}
   schemas:
+    CertificateEnd:
+      type: object
+      description: The certificate that ends first among those of one file.
+      required: [use, subject, ends]
+      properties:
+        use: {type: string, description: 'The setting that names the file, or `credentials NAME/FILE`.'}
+        subject: {type: string}
+        ends: {type: string, format: date-time}
     Value:
       description: Any JSON, as the model of the target has it.
     Login:

@@ -72,6 +72,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster of a node of a cluster; {@code cluster-address}, without it the server is a single node
  * @param backups those that the server takes by itself; {@code backup-folder}, without it there are none
  * @param telemetry metrics, the format of the log, and traces
+ * @param certificates the files that the settings {@code *-certificate} and {@code *-authorities} name
  * @param limits the bounds
  */
 public record ServerConfig(
@@ -92,6 +93,7 @@ public record ServerConfig(
         Optional<ClusterSettings> cluster,
         Optional<BackupSchedule> backups,
         TelemetrySettings telemetry,
+        CertificateFiles certificates,
         Limits limits) {
 
     /** As a browser sends it: without a default port, path or capital letters. */
@@ -242,6 +244,7 @@ public record ServerConfig(
                 ClusterOptions.read(settings),
                 settings.backups(Path.of(settings.text("data", "data"))),
                 settings.telemetry(),
+                CertificateFiles.among(settings.values),
                 new Limits(
                         settings.number("message-bytes-max", 4096, 1 << 30, 64 << 20),
                         settings.number("set-operations-max", 1, 1_000_000, 10_000),
@@ -295,7 +298,7 @@ public record ServerConfig(
         /** Who copies the data folder must not copy the key with it. */
         DataKeyFile dataKey(Path data) {
             Path folder = data.toAbsolutePath().normalize();
-            @Nullable String given = optional("data-key");
+            @Nullable String given = ClusterOptions.dataKey(this);
             Path file = given == null
                     ? folder.resolveSibling(folder.getFileName() + ".key")
                     : Path.of(given).toAbsolutePath().normalize();

@@ -106,7 +106,8 @@ class SouthboundTest {
         isDeposed = true;
         backend().answer();
 
-        await().until(() -> "\"unreachable\"".equals(state("sync")));
+        await().until(() -> "\"this node does not lead the cluster\"".equals(state("last-error")));
+        assertThat(state("sync")).isEqualTo("\"pending\"");
         assertThat(server.store().results(index)).isEmpty();
         assertThat(backend().changes()).hasSize(2);
     }

@@ -278,6 +278,7 @@ public final class Reconciler implements Runnable {
 
     private void observedSet(TargetSnapshot intended, BackendChange change, List<Backlog.Step> steps)
             throws BackendRefusedException, BackendUnavailableException {
+        results.requireLeadership(); // without it there is no attempt to count
         ApplyObserver.Attempt attempt =
                 observer.begin(id, steps.stream().map(Backlog.Step::transaction).toList());
         var outcome = ApplyObserver.Outcome.UNREACHABLE;
@@ -406,6 +407,12 @@ public final class Reconciler implements Runnable {
         applied = null; // whether it changed is not known
         hasFailed = true;
         adapterResults.lostTrack();
+        try {
+            results.requireLeadership();
+        } catch (BackendUnavailableException deposed) { // the backend is not at fault
+            report.problem(reason(deposed));
+            return RETRIES.after(++unanswered).toMillis();
+        }
         report.unreachable(reason(reason));
         log.atWarn()
                 .addKeyValue("target", id)
