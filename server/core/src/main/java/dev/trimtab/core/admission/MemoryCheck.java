@@ -6,11 +6,9 @@ import dev.trimtab.core.command.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
-import java.time.Duration;
 
 /** Refuses a change that adds data beyond a target's quota, or beyond the configurations' share of the heap. Source: ADR 89. */
 public final class MemoryCheck implements AdmissionCheck {
-    private static final Duration RETRY = Duration.ofMinutes(1);
 
     private final TargetCatalog catalog;
     private volatile long limit;
@@ -47,9 +45,11 @@ public final class MemoryCheck implements AdmissionCheck {
             if (growth(write, part) > 0) {
                 requireQuota(write, part);
                 if (growth > 0 && total > limitFor(part)) {
-                    throw refusal("the configurations have filled the server's memory, so target "
-                            + part.tree().target()
-                            + " cannot grow; delete configuration, or give every node a larger heap");
+                    throw refusal(
+                            part,
+                            "the configurations have filled the server's memory, so target "
+                                    + part.tree().target()
+                                    + " cannot grow; delete configuration, or give every node a larger heap");
                 }
             }
         }
@@ -67,9 +67,11 @@ public final class MemoryCheck implements AdmissionCheck {
         TargetId target = part.tree().target();
         catalog.quotaBytes(target, write.systemAfter()).ifPresent(quota -> {
             if (part.bytes() > quota) {
-                throw refusal("target " + target + " would exceed its quota of " + (quota >> 20)
-                        + " MiB; delete configuration, or have an administrator raise "
-                        + TargetCatalog.entry(target).child("quota"));
+                throw refusal(
+                        part,
+                        "target " + target + " would exceed its quota of " + (quota >> 20)
+                                + " MiB with this change; add less, delete configuration, or have an administrator raise "
+                                + TargetCatalog.entry(target).child("quota"));
             }
         });
     }
@@ -82,7 +84,7 @@ public final class MemoryCheck implements AdmissionCheck {
         return part.bytes() <= limit / 8 ? limit + limit / 8 : limit;
     }
 
-    private static FailureException refusal(String message) {
-        return new Failure.Throttled(message, RETRY).asException();
+    private static FailureException refusal(Candidate.Part part, String message) {
+        return new Failure.NoRoom(part.tree().target(), message).asException();
     }
 }

@@ -144,6 +144,9 @@ public sealed interface Failure {
     /** A bound of the server is reached. */
     record Throttled(String message, Duration retryAfter) implements Failure {}
 
+    /** A target has no room for a change. Sending it again does not help until somebody deletes data or raises a limit. */
+    record NoRoom(TargetId target, String message) implements Failure {}
+
     /** Nothing was changed; the same request may be sent again after {@code retryAfter}. */
     record Unavailable(String dependency, Duration retryAfter) implements Failure {
         @Override

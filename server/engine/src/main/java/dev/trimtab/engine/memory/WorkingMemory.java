@@ -1,7 +1,6 @@
 package dev.trimtab.engine.memory;
 
 import dev.trimtab.engine.failure.Failure;
-import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -21,9 +20,8 @@ public interface WorkingMemory {
     /** For the changes of workflows and Git, which belong to no request. */
     WorkingMemory OF_SERVER = bytes -> {
         if (bytes > Runtime.getRuntime().maxMemory() / 4) {
-            throw new Failure.Throttled(
-                            "this needs more than a quarter of the heap; do it in smaller parts, or give the server a larger heap",
-                            Duration.ofMinutes(1))
+            throw new Failure.FailedPrecondition(
+                            "this needs more than a quarter of the heap; do it in smaller parts, or give the server a larger heap")
                     .asException();
         }
     };

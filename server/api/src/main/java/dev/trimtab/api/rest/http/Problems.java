@@ -95,6 +95,9 @@ public final class Problems {
                         .with("transaction", refused.transaction());
                 yield refused.undoneBy() == 0 ? problem : problem.with("undone-by", refused.undoneBy());
             }
+            case Failure.NoRoom full ->
+                Problem.of(429, "no-room", "There is no room for this", detail)
+                        .with("target", full.target().value());
             case Failure.Throttled throttled ->
                 Problem.of(429, "throttled", "Too much at once", detail).retryAfter(throttled.retryAfter());
             case Failure.Unavailable unavailable ->

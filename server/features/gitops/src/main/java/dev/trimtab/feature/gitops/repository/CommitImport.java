@@ -157,6 +157,8 @@ final class CommitImport {
             switch (e.failure()) {
                 case Failure.ApprovalRequired required -> unapproved(plan, command, required);
                 case Failure.Malformed tooMany -> leftOut.add(largest(plan), tooMany.message());
+                case Failure.NoRoom full ->
+                    writers(plan, List.of(full.target())).forEach(target -> leftOut.add(target, full.message()));
                 default -> throw e;
             }
         }
