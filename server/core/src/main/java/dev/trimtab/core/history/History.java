@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** What was changed, by whom, and what became of it. Thread-safe. */
@@ -40,7 +41,7 @@ public final class History {
     private static final long DISORDER_SECONDS_MAX = 60;
 
     /** A page ends with the transaction that takes it beyond so much memory. */
-    private static final long PAGE_BYTES_MAX = 4 << 20;
+    private static final long PAGE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
 
     private static final String HIDDEN = "the reason is shown to those who may read all of the target";
 
@@ -88,12 +89,22 @@ public final class History {
 
     /**
      * Transactions that changed something {@code principal} may see, the newest first. A page may have fewer than {@code max}, even none,
-     * although there is a next one: there is a bound to how many are looked at, and to their size.
+     * although there is a next one: there is a bound to how many are looked at. They have no edits.
      *
      * @param before index to begin below; {@code Long.MAX_VALUE} for the newest
      * @param max most transactions to give, 1 to {@value #PAGE_MAX}
      */
     public Page page(Principal principal, HistoryFilter filter, long before, int max) {
+        return page(principal, filter, before, max, Transaction::withoutEdits);
+    }
+
+    /** The same with the edits. It also ends where they would take more than a 32nd of the heap. */
+    public Page pageWithEdits(Principal principal, HistoryFilter filter, long before, int max) {
+        return page(principal, filter, before, max, transaction -> transaction);
+    }
+
+    private Page page(
+            Principal principal, HistoryFilter filter, long before, int max, UnaryOperator<Transaction> kept) {
         var below = new ChangesBelow(models, filter.path());
         List<Entry> entries = new ArrayList<>();
         ReverseHistory log = backwards(filter, before);
@@ -115,8 +126,9 @@ public final class History {
             if (filter.fitsAuthorAndComment(transaction)) {
                 Optional<Entry> entry = visible(principal, transaction).filter(one -> concerns(one, filter, below));
                 if (entry.isPresent()) {
-                    entries.add(entry.get());
-                    bytes += bytes(entry.get().transaction());
+                    Transaction shown = kept.apply(entry.get().transaction());
+                    entries.add(new Entry(shown, entry.get().results()));
+                    bytes += bytes(shown);
                     WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
                 }
             }

@@ -39,7 +39,7 @@ public record RocTransactions(History history, Backends backends) {
     public void list(Context ctx, Principal principal) {
         Query query = Query.of(ctx, Set.of("before"));
         long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        History.Page page = history.page(principal, HistoryFilter.ALL, before, History.PAGE_MAX);
+        History.Page page = history.pageWithEdits(principal, HistoryFilter.ALL, before, History.PAGE_MAX);
         ArrayNode list = Json.array();
         page.entries().reversed().forEach(entry -> list.add(json(entry)));
         page.next().ifPresent(next -> ctx.header("Link", "<" + ctx.path() + "?before=" + next + ">; rel=\"next\""));
