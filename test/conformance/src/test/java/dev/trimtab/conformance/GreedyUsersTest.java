@@ -51,12 +51,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One user takes all that they can get of one resource, of a server with a heap of 256 MB. Another user is still served. */
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GreedyUsersTest {
@@ -272,6 +274,7 @@ class GreedyUsersTest {
 
     @Test
     @Order(1)
+    @Tag("thorough")
     void overwrittenValuesAreNotKept() {
         for (int i = 0; i < 150; i++) {
             assertThat(put("one", 1_000_000 + i).statusCode()).isBetween(200, 204);
@@ -395,6 +398,7 @@ class GreedyUsersTest {
 
     @Test
     @Order(9)
+    @Tag("thorough")
     void smallEntriesFillTheHeapNoFurtherThanText() {
         for (int from = 0; from < 800; from += 80) {
             String deletes = IntStream.range(from, from + 80)

@@ -43,6 +43,7 @@ final class Reviews {
     private final TransactionService transactions;
     private final ReadService reads;
     private final Cache<Key, Review> reviews = CacheBuilder.newBuilder()
+            .softValues()
             .maximumSize(REMEMBERED_MAX)
             .expireAfterAccess(REMEMBERED)
             .build();

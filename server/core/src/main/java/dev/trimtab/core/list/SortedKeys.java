@@ -11,6 +11,8 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,11 +40,11 @@ final class SortedKeys {
     private static final int KEPT_MAX = 100;
 
     private final ReadService reads;
-    private final Map<Place, Kept> kept = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<Place, SoftReference<Kept>> kept = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Place, Kept> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Place, SoftReference<Kept>> eldest) {
             return size() > KEPT_MAX;
         }
     };
@@ -53,9 +55,14 @@ final class SortedKeys {
      * The keys of a list at one revision of its target.
      *
      * @param feed a change of the feed that is not newer than the revision
+     * @param list is not kept alive: its entries may have been deleted to make room
      */
     private record Kept(
-            LoadedModel model, long revision, long feed, MapNode list, List<NodeIdentifierWithPredicates> keys) {}
+            LoadedModel model,
+            long revision,
+            long feed,
+            WeakReference<MapNode> list,
+            List<NodeIdentifierWithPredicates> keys) {}
 
     SortedKeys(ReadService reads) {
         this.reads = reads;
@@ -73,7 +80,7 @@ final class SortedKeys {
         var place = new Place(snapshot.target(), at.id());
         @Nullable Kept known = find(place);
         long revision = snapshot.revision().value();
-        if (known != null && isSame(known.list(), list) && known.revision() == revision) {
+        if (known != null && isSame(known.list().get(), list) && known.revision() == revision) {
             return known.keys();
         }
         long feed = reads.feed().last(); // before it is known that the snapshot is the present one, and so not newer
@@ -81,20 +88,21 @@ final class SortedKeys {
                 ? sorted(at, list)
                 : follow(known, snapshot, at, list).orElseGet(() -> sorted(at, list));
         if (reads.isPresent(snapshot)) {
-            keep(place, new Kept(snapshot.model(), revision, feed, list, keys));
+            keep(place, new Kept(snapshot.model(), revision, feed, new WeakReference<>(list), keys));
         }
         return keys;
     }
 
     private @Nullable Kept find(Place place) {
         synchronized (kept) {
-            return kept.get(place);
+            SoftReference<Kept> known = kept.get(place);
+            return known == null ? null : known.get();
         }
     }
 
     private void keep(Place place, Kept now) {
         synchronized (kept) {
-            kept.put(place, now);
+            kept.put(place, new SoftReference<>(now));
         }
     }
 
@@ -106,14 +114,14 @@ final class SortedKeys {
     }
 
     @SuppressWarnings("ReferenceEquality") // trees share what did not change; comparing them would read everything
-    private static boolean isSame(Object one, Object other) {
+    private static boolean isSame(@Nullable Object one, Object other) {
         return one == other;
     }
 
     /** The keys after the changes that lead from what is known to {@code now}; empty if they are not known, or concern the whole list. */
     private Optional<List<NodeIdentifierWithPredicates>> follow(
             Kept known, TargetSnapshot now, Instance at, MapNode list) {
-        if (isSame(known.list(), list)) {
+        if (isSame(known.list().get(), list)) {
             return Optional.of(known.keys());
         }
         List<Change> changes = changes(known, now);

@@ -24,7 +24,7 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 /** Walks a tree along a pattern and gathers what matches. */
 public final class PathExpansion {
     /** A match with its path and its identifier, of a few elements. */
-    private static final long MATCH_BYTES = 500;
+    private static final long MATCH_BYTES = 800;
 
     private static final int MATCHES_AT_ONCE = 4096;
 
