@@ -153,11 +153,6 @@ public final class WorkingTree {
         return committed;
     }
 
-    /** What validation knows about the tree that a candidate leads to which was built on the committed state and is valid. */
-    public ConstraintIndexes follow(DataTreeCandidateTip candidate) {
-        return served.validator().follow(committed.indexes, candidate);
-    }
-
     /** Puts the candidate of {@code append} on top; the next modification builds on it. */
     synchronized void stack(UUID append, Candidate.Part part) {
         Base next = next(top.base, append);
@@ -195,14 +190,22 @@ public final class WorkingTree {
         top = committed;
     }
 
-    /** Commits a candidate that was built on the committed state; what is stacked above it stays. */
-    public synchronized TargetSnapshot commit(
-            UUID append,
-            BaseSnapshot builtOn,
-            DataTreeCandidateTip candidate,
-            ConstraintIndexes after,
-            long transaction,
-            Instant time) {
+    /** Commits a part that was built on the committed state; what is stacked above it stays. */
+    public TargetSnapshot commit(UUID append, Candidate.Part part, long transaction, Instant time) {
+        advance(append, part.ground(), part.tip(), part.indexes(), part.bytes());
+        return snapshot(transaction, time);
+    }
+
+    /** The same for a stored change, which is valid. Its indexes and its size are found out here. */
+    public TargetSnapshot replay(UUID append, DataTreeCandidateTip change, long transaction, Instant time) {
+        BaseSnapshot builtOn = committed;
+        ConstraintIndexes indexes = served.validator().follow(builtOn.indexes, change);
+        advance(append, builtOn, change, indexes, builtOn.bytes + TreeSize.growth(change));
+        return snapshot(transaction, time);
+    }
+
+    private synchronized void advance(
+            UUID append, BaseSnapshot builtOn, DataTreeCandidateTip candidate, ConstraintIndexes after, long bytes) {
         Base next = next(committed.base, append);
         boolean isTop = top == committed || top.base.equals(next);
         if (!builtOn.base.equals(committed.base)) {
@@ -212,14 +215,10 @@ public final class WorkingTree {
         builtOn.data.commit(candidate);
         NormalizedNode root = candidate.getRootNode().dataAfter();
         committed = ground(
-                root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data,
-                next,
-                after,
-                builtOn.bytes + TreeSize.growth(candidate));
+                root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data, next, after, bytes);
         if (isTop) {
             top = committed;
         }
-        return snapshot(transaction, time);
     }
 
     private Base next(Base base, UUID append) {

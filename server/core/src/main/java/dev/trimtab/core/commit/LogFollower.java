@@ -268,8 +268,7 @@ final class LogFollower {
         modification.ready();
         try {
             DataTreeCandidateTip tip = ground.prepare(modification);
-            TargetSnapshot snapshot =
-                    tree.commit(append, ground, tip, tree.follow(tip), transaction.index(), transaction.time());
+            TargetSnapshot snapshot = tree.replay(append, tip, transaction.index(), transaction.time());
             return new Replayed(snapshot, TreeFootprint.octets(tip));
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             throw new IllegalStateException(
@@ -280,14 +279,7 @@ final class LogFollower {
     private void publish(Candidate candidate, Transaction transaction) {
         candidate.models().publish();
         candidate.parts().forEach((target, part) -> {
-            TargetSnapshot snapshot = part.tree()
-                    .commit(
-                            candidate.id(),
-                            part.ground(),
-                            part.tip(),
-                            part.indexes(),
-                            transaction.index(),
-                            transaction.time());
+            TargetSnapshot snapshot = part.tree().commit(candidate.id(), part, transaction.index(), transaction.time());
             publisher.show(part.tree(), snapshot, part.edits(), part.octets());
         });
         publisher.followCatalog(transaction);

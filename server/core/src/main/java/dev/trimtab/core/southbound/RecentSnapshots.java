@@ -29,7 +29,7 @@ public final class RecentSnapshots {
     /** For each target, beyond those that are held. */
     private static final int RECENT_MAX = 128;
 
-    /** The same when changes are so large that they would fill the heap. */
+    /** The same each time that the changes have added up to a share of the heap; large ones do that often. */
     private static final int LARGE_RECENT_MAX = 4;
 
     private static final long BYTES_BETWEEN_PRUNES = Runtime.getRuntime().maxMemory() / 16;
