@@ -44,6 +44,7 @@
     <module>server/features/telemetry</module>
     <module>server/features/rollouts</module>
     <module>server/features/ci</module>
+    <module>server/features/alarms</module>
     <module>server/features/roc</module>
     <module>server/app</module>
     <module>adapters/adapter-kit</module>
@@ -114,6 +115,8 @@
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.35.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <semver4j.version>6.0.0</semver4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <serverlessworkflow.version>7.13.4.Final</serverlessworkflow.version>
@@ -274,6 +277,16 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.standardwebhooks</groupId>
+        <artifactId>standardwebhooks</artifactId>
+        <version>${standardwebhooks.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.semver4j</groupId>
         <artifactId>semver4j</artifactId>
         <version>${semver4j.version}</version>
@@ -403,6 +416,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-feature-ci</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-alarms</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

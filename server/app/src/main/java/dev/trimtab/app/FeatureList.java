@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.feature.alarms.AlarmsFeature;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
@@ -31,6 +32,7 @@ public final class FeatureList {
                 TelemetryFeature::new,
                 RolloutsFeature::new,
                 platform -> new CiFeature(platform, access),
-                RocFeature::new);
+                RocFeature::new,
+platform -> new AlarmsFeature(platform, data, access));
     }
 }

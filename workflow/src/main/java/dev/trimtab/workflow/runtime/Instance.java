@@ -1,5 +1,10 @@
 package dev.trimtab.workflow.runtime;
 
+import java.util.Map;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Dialect;
 import dev.trimtab.workflow.State;
 import java.time.Instant;
@@ -42,6 +47,13 @@ public record Instance(
     public Instance { // a record of data format 2 has neither
         dialect = Objects.requireNonNullElse(dialect, Dialect.ORIGINAL);
         cause = Objects.requireNonNullElse(cause, Cause.by(by));
+    }
+
+    /** The node of {@code system} whose rights are those on this instance. */
+    public Resource resource() {
+        return Resource.of(TargetId.SYSTEM, Path.parse("/system/workflows")
+                .child(new PathElement("workflow", Map.of("name", workflow, "version", version)))
+                .child("instances"));
     }
 
     Instance paused(@Nullable Pause next) {

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.hash.Hashing;
@@ -185,13 +186,11 @@ public final class Workflows implements AutoCloseable {
                 .toList();
     }
 
-    /** The instances that have not ended, whoever may see them. For metrics. */
-    public List<Instance> unfinished() {
-        return instances.all().stream()
-                .map(Instances.Kept::instance)
-                .filter(instance -> instance.ended() == null)
-                .toList();
-    }
+    /** The instances that have not ended, whoever may see them. For metrics and alarms. */
+    public List<Instance> unfinished() { return everyInstance().filter(instance -> instance.ended() == null).toList(); }
+
+    /** The same with those that have ended. */
+    public Stream<Instance> everyInstance() { return instances.all().stream().map(Instances.Kept::instance); }
 
     /** Follows what becomes of the instances that {@code principal} may see. */
     public InstanceNews news(Principal principal) {

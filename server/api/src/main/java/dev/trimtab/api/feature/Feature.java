@@ -1,5 +1,6 @@
 package dev.trimtab.api.feature;
 
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
@@ -28,6 +29,9 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** Adds its functions of workflows, and workflows that run without being configured. */
     default void workflows(Library library) {}
+
+    /** What says which of its faults need somebody. */
+    default List<AlarmSource> alarms() { return List.of(); }
 
     /** Adds its present values to a scrape. */
     default void metrics(Samples samples) {}

@@ -17,6 +17,7 @@ public final class Features implements AutoCloseable {
         this.platform = platform;
         try {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
+all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::metrics)::run));
         } catch (RuntimeException e) {
             parts.close();
             throw e;
@@ -27,7 +28,7 @@ public final class Features implements AutoCloseable {
         all.add(feature);
         feature.checks().forEach(platform.transactions().admission()::add);
         feature.workflows(platform.library());
-        parts.keep(platform.instruments().metrics().add(feature::metrics)::run);
+platform.alarmSources().addAll(feature.alarms());
     }
 
     /** Starts their controllers, which run until the result is closed. */

@@ -1,5 +1,8 @@
 package dev.trimtab.api.platform;
 
+import dev.trimtab.core.alarm.AlarmSource;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.List;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.identity.Identities;
@@ -44,7 +47,8 @@ public final class Platform {
     private final ChangeSets changeSets;
     private final ChangeRequests changeRequests;
     private final Workflows workflows;
-    private volatile Ownership ownership = Ownership.USERS;
+    private final List<AlarmSource> alarmSources = new CopyOnWriteArrayList<>();
+private volatile Ownership ownership = Ownership.USERS;
     private volatile UnfinishedWork unfinishedWork = UnfinishedWork.NONE;
 
     /** Starts nothing. */
@@ -124,7 +128,10 @@ public final class Platform {
         return ownership;
     }
 
-    public UnfinishedWork unfinishedWork() {
+    /** Those of all features, once all are made. */
+public List<AlarmSource> alarmSources() { return alarmSources; }
+
+public UnfinishedWork unfinishedWork() {
         return unfinishedWork;
     }
 

@@ -24,7 +24,7 @@ public interface Authorizer {
     default Visibility visibility(PolicyDecision decision, Principal principal, TargetId target, SchemaNode root) {
         // The secrets of the server itself are credentials, which no role reads back (ADR 97).
         if (target.equals(TargetId.SYSTEM)) {
-            return decision.visibility(PolicyDecision.NOTHING);
+            return new AlarmRights(this, principal).beside(decision.visibility(PolicyDecision.NOTHING));
         }
         return decision.visibility(
                 root.hasSecrets() ? decide(principal, Action.REVEAL, target) : PolicyDecision.EVERYTHING);

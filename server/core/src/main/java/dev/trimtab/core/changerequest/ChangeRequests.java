@@ -105,6 +105,11 @@ public final class ChangeRequests {
                 .toList();
     }
 
+    /** Those that wait for a reviewer, whoever may see them. For notifications. */
+    public List<ChangeRequest> waiting() {
+        return requests.all().stream().filter(one -> one.status() == Status.WAITING).map(Stored::request).toList();
+    }
+
     /** Those of one author that wait for a reviewer's commit, and that a principal sees; the oldest first. */
     public List<View> submittedBy(String author, Principal principal) {
         return services.changeSets().submitted().of(author).stream()

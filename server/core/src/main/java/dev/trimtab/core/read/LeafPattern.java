@@ -58,6 +58,11 @@ public record LeafPattern(Path path) {
 
     /** The leaf in a model; empty if the model has no such leaf, or one of its lists has no such key. */
     public Optional<SchemaNode> in(LoadedModel model) {
+        return node(model).filter(found -> found.kind() == SchemaNode.Kind.LEAF);
+    }
+
+    /** The same for a node of any kind. */
+    public Optional<SchemaNode> node(LoadedModel model) {
         SchemaNode node = model.root();
         for (PathElement element : path.elements()) {
             node = node.child(element.name());
@@ -65,7 +70,7 @@ public record LeafPattern(Path path) {
                 return Optional.empty();
             }
         }
-        return Optional.of(node).filter(found -> found.kind() == SchemaNode.Kind.LEAF);
+        return Optional.of(node);
     }
 
     /** The instances that have a value or a default. None if the model has no such leaf, or it is secret. */

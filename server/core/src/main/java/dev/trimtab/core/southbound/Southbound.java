@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import java.util.function.Function;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
@@ -253,9 +254,13 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public Optional<List<Remark>> remarks(TargetId target) {
-        return backends(target).stream()
-                .flatMap(backend -> backend.remarks().stream())
+    public Optional<List<Remark>> remarks(TargetId target) { return remarks(target, BackendController::remarks); }
+
+    @Override
+    public Optional<List<Remark>> notInEffect(TargetId target) { return remarks(target, BackendController::notInEffect); }
+
+    private Optional<List<Remark>> remarks(TargetId target, Function<BackendController, Optional<List<Remark>>> which) {
+        return backends(target).stream().flatMap(backend -> which.apply(backend).stream())
                 .reduce((some, more) ->
                         Stream.concat(some.stream(), more.stream()).distinct().toList());
     }

@@ -22,7 +22,8 @@ public final class SystemModel {
                 "The server's own configuration",
                 new YangResources(SystemModel.class.getClassLoader())
                         .implemented("yang/system/1.0.0", "trimtab-system")
-                        .imported("yang/system/1.0.0", "trimtab-git")
+                        .imported("yang/system/1.0.0", "trimtab-alarms")
+.imported("yang/system/1.0.0", "trimtab-git")
                         .imported("yang/system/1.0.0", "trimtab-approval")
                         .imported("yang/system/1.0.0", "trimtab-guides")
                         .imported("yang/system/1.0.0", "trimtab-telemetry")

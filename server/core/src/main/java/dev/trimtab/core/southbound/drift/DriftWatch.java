@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.drift;
 
+import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.controller.Controller;
@@ -249,7 +250,7 @@ public final class DriftWatch implements Controller {
             failures = 0;
             return compared.isUnderstood() ? settle(compared, doubts) : notUnderstood();
         } catch (BackendRefusedException e) {
-            context.report().unverified("the backend does not tell what it has: " + e.getMessage());
+            context.report().unverified(StateReport.CANNOT_BE_READ + e.getMessage());
             return interval;
         } catch (BackendUnavailableException e) {
             context.report().unverified("the backend could not be compared: " + e.getMessage());

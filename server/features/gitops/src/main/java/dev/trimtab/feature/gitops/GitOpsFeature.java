@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops;
 
+import dev.trimtab.core.alarm.AlarmSource;
 import static io.javalin.http.HandlerType.DELETE;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.POST;
@@ -31,6 +32,7 @@ import java.util.Map;
 public final class GitOpsFeature implements Feature {
     private final Platform platform;
     private final GitOps gitOps;
+private final Authorities authorities;
 
     /**
      * Makes Git the owner of what the settings give it.
@@ -39,14 +41,13 @@ public final class GitOpsFeature implements Feature {
      */
     public GitOpsFeature(Platform platform, UnrestoredTargets unrestored, Path clones) {
         this.platform = platform;
-        var services = new Services(
+        authorities = new Authorities(platform.targets(), platform.models(), new Overrides(platform.store(), platform.clock()));
+var services = new Services(
                 platform.store(),
                 platform.targets(),
                 platform.transactions(),
                 platform.changeRequests(),
-                platform.past(),
-                new Authorities(
-                        platform.targets(), platform.models(), new Overrides(platform.store(), platform.clock())),
+                platform.past(), authorities,
                 new SealingKeys(platform.store()),
                 new RolloutProgress(platform::unfinishedWork),
                 unrestored,
@@ -69,7 +70,10 @@ public final class GitOpsFeature implements Feature {
     }
 
     @Override
-    public void routes(RestApi api) {
+public List<AlarmSource> alarms() { return List.of(new GitAlarms(gitOps, authorities::repositories)); }
+
+@Override
+public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
         var plans = new PlanResource(platform, gitOps, api.changes(), api.settings());

@@ -72,11 +72,11 @@ final class LoopValidation {
     private void check(Loop loop, Stop stop) {
         Path at = place(loop, "stop", stop.name());
         for (TargetId target : stop.target() == null ? loop.targets() : Set.of(stop.target())) {
-            leaf(at, target, stop.leaves(), stop.needsNumbers()).ifPresent(leaf -> {
+            leaf(at, target, stop.leaves(), stop.comparison().needsNumbers()).ifPresent(leaf -> {
                 if (leaf.isSecret()) {
                     add(at, stop.leaves(), "a condition cannot read a secret");
-                } else if (!stop.needsNumbers() && !leaf.type().takes(stop.operand())) {
-                    add(at, stop.leaves(), "the leaf cannot have the value '" + stop.operand() + "'");
+                } else if (!stop.comparison().needsNumbers() && !leaf.type().takes(stop.comparison().operand())) {
+                    add(at, stop.leaves(), "the leaf cannot have the value '" + stop.comparison().operand() + "'");
                 }
             });
         }

@@ -1,27 +1,16 @@
 package dev.trimtab.feature.telemetry;
 
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.Content;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.common.QName;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
-import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
-import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** How each backend stands, as {@code /system/targets/target/state} shows it. */
 public record BackendMetrics(Targets targets, PastService past) implements Consumer<Samples> {
@@ -30,7 +19,7 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
 
     private static final List<String> STATES =
             List.of("in-sync", "not-verified", "pending", "drifted", "unreachable", "refused");
-    private static final Path TARGETS = Path.parse("/system/targets/target");
+    
 
     private record Backend(String target, String name, boolean isUp, String sync, long behind) {
         boolean isInSync() {
@@ -69,52 +58,31 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
     }
 
     private List<Backend> backends() {
-        TargetView system = targets.require(TargetId.SYSTEM);
+        DataNode system = DataNode.root(targets.require(TargetId.SYSTEM), Content.STATE);
         List<Backend> all = new ArrayList<>();
-        Optional<NormalizedNode> list =
-                system.read(PathResolver.resolve(system.model(), TARGETS).id(), Content.STATE);
-        for (MapEntryNode entry : entries(list.orElse(null))) {
-            String target = text(entry, "name");
-            NormalizedNode state = child(entry, "state");
-            Collection<MapEntryNode> named = entries(child(state, "backend"));
-            named.forEach(backend -> all.add(backend(target, text(backend, "name"), backend)));
-            if (named.isEmpty() && STATES.contains(text(state, "sync"))) {
+        for (DataNode entry : system.at("system", "targets").entries("target")) {
+            String target = entry.text("name");
+            DataNode state = entry.at("state");
+            List<DataNode> named = state.entries("backend");
+            named.forEach(backend -> all.add(backend(target, backend.text("name"), backend)));
+            if (named.isEmpty() && STATES.contains(state.text("sync"))) {
                 all.add(backend(target, BackendId.DEFAULT, state));
             }
         }
         return all;
     }
 
-    private Backend backend(String target, String name, @Nullable NormalizedNode state) {
+    private Backend backend(String target, String name, DataNode state) {
         return new Backend(
                 target,
                 name,
-                text(state, "connection").equals("connected"),
-                text(state, "sync").isEmpty() ? "pending" : text(state, "sync"),
+                state.text( "connection").equals("connected"),
+                state.text( "sync").isEmpty() ? "pending" : state.text( "sync"),
                 Math.max(
                         0,
                         past.revisions(new TargetId(target))
-                                .count(number(state, "applied-revision"), number(state, "intended-revision"))));
+                                .count(state.number( "applied-revision"), state.number( "intended-revision"))));
     }
 
-    private static Collection<MapEntryNode> entries(@Nullable NormalizedNode list) {
-        return list instanceof MapNode entries ? entries.body() : List.of();
-    }
-
-    private static @Nullable NormalizedNode child(@Nullable NormalizedNode parent, String name) {
-        return parent instanceof DataContainerNode container
-                ? container.childByArg(
-                        new NodeIdentifier(QName.create(container.name().getNodeType(), name)))
-                : null;
-    }
-
-    private static String text(@Nullable NormalizedNode parent, String leaf) {
-        NormalizedNode node = child(parent, leaf);
-        return node == null ? "" : node.body().toString();
-    }
-
-    private static long number(@Nullable NormalizedNode parent, String leaf) {
-        NormalizedNode node = child(parent, leaf);
-        return node == null ? 0 : ((Number) node.body()).longValue();
-    }
+    
 }

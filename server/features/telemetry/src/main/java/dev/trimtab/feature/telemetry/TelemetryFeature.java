@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry;
 
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.metrics.Samples;
@@ -41,7 +42,10 @@ public final class TelemetryFeature implements Feature {
     }
 
     @Override
-    public void routes(RestApi api) {
+public List<AlarmSource> alarms() { return List.of(dials.alarms()); }
+
+@Override
+public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
         var monitoring = new MonitoringResource(platform, dials);

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.api.metrics.Prometheus;
+import io.grpc.Server;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.Targets;
@@ -17,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 record Bindings(@Nullable Source source, List<Dial> dials, List<Scrape> scrapes) {
     /** Prometheus; {@code credentials} is the name of their folder, or empty. */
     record Source(String url, String credentials, Duration interval, Duration timeout) {}
+
+    /** Null if no Prometheus is configured. */
+    Prometheus.@Nullable Server server() {
+        return source == null ? null : new Prometheus.Server(source.url(), source.credentials(), source.timeout());
+    }
 
     /** Something to scrape; {@code port} is 0 for that of the leaf's value. */
     record Scrape(LabelledLeaf leaf, int port, String metricsPath) {}

@@ -93,7 +93,7 @@ final class DialReader implements Controller {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             bindings.dials()
                     .forEach(dial ->
-                            threads.execute(() -> next.put(dial, of(dial).next(dial, source, prometheus, now))));
+                            threads.execute(() -> next.put(dial, of(dial).next(dial, bindings.server(), prometheus, now))));
         }
         readings = next;
         polled = bindings;

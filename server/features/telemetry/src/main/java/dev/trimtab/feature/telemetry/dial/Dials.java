@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.PathRule;
@@ -80,7 +81,10 @@ public final class Dials implements AutoCloseable {
         return reader;
     }
 
-    /** Refuses dials and scrapes that do not fit their models. */
+    /** Raises alarms for dials without data. */
+public AlarmSource alarms() { return new DialAlarms(section, targets, reader); }
+
+/** Refuses dials and scrapes that do not fit their models. */
     public AdmissionCheck check(Models models) {
         return new BindingCheck(section, models);
     }
@@ -171,7 +175,7 @@ public final class Dials implements AutoCloseable {
             Instant now = clock.instant();
             Duration step = Duration.ofSeconds(Math.max(1, span.toSeconds() / POINTS));
             return prometheus
-                    .range(section.in(targets).source(), dial.queryFor(labels), now.minus(span), now, step)
+                    .range(section.in(targets).server(), dial.queryFor(labels), now.minus(span), now, step)
                     .valueStream()
                     .filter(series -> dial.identify(series).equals(labels))
                     .flatMap(series -> series.path("values").valueStream())

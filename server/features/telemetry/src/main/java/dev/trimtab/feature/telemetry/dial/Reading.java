@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import io.grpc.Server;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,12 +30,15 @@ record Reading(
         Instant time) {
     private static final int SERIES_MAX = 100_000;
 
-    static Reading none(Instant now) {
-        return new Reading(Dials.Status.UNAVAILABLE, now, "it has not been read yet", Map.of(), Set.of(), now);
+    private static final String UNREAD = "it has not been read yet";
+
+    boolean isUnread() { return problem.equals(UNREAD); }
+
+    static Reading none(Instant now) { return new Reading(Dials.Status.UNAVAILABLE, now, UNREAD, Map.of(), Set.of(), now);
     }
 
     /** The one that follows this. */
-    Reading next(Dial dial, Bindings.@Nullable Source source, Prometheus prometheus, Instant now) {
+    Reading next(Dial dial, Prometheus.@Nullable Server source, Prometheus prometheus, Instant now) {
         try {
             return read(dial, prometheus.query(source, dial.queryForAll()), now);
         } catch (Prometheus.QueryException e) {

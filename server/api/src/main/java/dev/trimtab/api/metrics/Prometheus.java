@@ -1,4 +1,4 @@
-package dev.trimtab.feature.telemetry.dial;
+package dev.trimtab.api.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,46 +20,49 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends queries to Prometheus' HTTP API. Thread-safe. */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
     private static final int ANSWER_BYTES_MAX = 32 << 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CredentialSource logins;
     private final HttpClients clients = new HttpClients();
 
+    /** Where to ask; {@code credentials} is their name, or empty. */
+    public record Server(String url, String credentials, Duration timeout) {}
+
     /** There are no series. */
-    static final class QueryException extends Exception {
+    public static final class QueryException extends Exception {
         private final boolean isOfQuery;
 
-        QueryException(boolean isOfQuery, String message, @Nullable Throwable cause) {
+        public QueryException(boolean isOfQuery, String message, @Nullable Throwable cause) {
             super(message, cause);
             this.isOfQuery = isOfQuery;
         }
 
         /** Whether the query is at fault, and not the server. */
-        boolean isOfQuery() {
+        public boolean isOfQuery() {
             return isOfQuery;
         }
     }
 
-    Prometheus(CredentialSource logins) {
+    public Prometheus(CredentialSource logins) {
         this.logins = logins;
     }
 
     /** The series of an instant query. */
-    JsonNode query(Bindings.@Nullable Source source, String query) throws QueryException {
+    public JsonNode query(@Nullable Server source, String query) throws QueryException {
         return series(source, "query", "query=" + URLEncoder.encode(query, UTF_8), "vector");
     }
 
     /** The series of a range query. */
-    JsonNode range(Bindings.@Nullable Source source, String query, Instant start, Instant end, Duration step)
+    public JsonNode range(@Nullable Server source, String query, Instant start, Instant end, Duration step)
             throws QueryException {
         String form = "query=" + URLEncoder.encode(query, UTF_8) + "&start=" + start.getEpochSecond() + "&end="
                 + end.getEpochSecond() + "&step=" + step.toSeconds();
         return series(source, "query_range", form, "matrix");
     }
 
-    private JsonNode series(Bindings.@Nullable Source source, String resource, String form, String type)
+    private JsonNode series(@Nullable Server source, String resource, String form, String type)
             throws QueryException {
         if (source == null) {
             throw new QueryException(false, "no Prometheus is configured", null);
@@ -86,7 +89,7 @@ final class Prometheus implements AutoCloseable {
         return answer.at("/data/result");
     }
 
-    private HttpResponse<byte[]> post(Bindings.Source source, String resource, String form) throws QueryException {
+    private HttpResponse<byte[]> post(Server source, String resource, String form) throws QueryException {
         try {
             var request = HttpRequest.newBuilder(URI.create(source.url() + "/api/v1/" + resource))
                     .header("Content-Type", "application/x-www-form-urlencoded")

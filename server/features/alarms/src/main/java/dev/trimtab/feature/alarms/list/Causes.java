@@ -1,0 +1,37 @@
+package dev.trimtab.feature.alarms.list;
+
+import dev.trimtab.core.alarm.AlarmId;
+import java.util.Comparator;
+import dev.trimtab.core.alarm.Finding;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.model.Path;
+import dev.trimtab.core.alarm.Resource;
+import java.util.stream.Stream;
+/** Finds the alarm that another one is beneath. Immutable. */
+final class Causes {
+    private final Map<AlarmId, AlarmId> ofEffects = new HashMap<>();
+    private final Map<Resource, AlarmId> ofPlaces = new HashMap<>();
+
+    /** @param raised the findings of raised alarms that have effects */
+    Causes(Stream<Finding> raised) {
+        raised.sorted(Comparator.comparing(cause -> cause.id().toString())).forEach(cause -> {
+            cause.effects().forEach(effect -> ofEffects.putIfAbsent(effect, cause.id()));
+            if (cause.causesAllBelow()) {
+                ofPlaces.putIfAbsent(cause.id().resource(), cause.id());
+            }
+        });
+    }
+
+    /** Null for one that has no known cause. */
+    @Nullable AlarmId of(AlarmId id) {
+        AlarmId cause = ofEffects.get(id);
+        if (cause == null && !ofPlaces.isEmpty()) {
+            for (Path path = id.resource().path(); cause == null && !path.isRoot(); path = path.parent()) {
+                cause = ofPlaces.get(Resource.of(id.target(), path));
+            }
+        }
+        return id.equals(cause) ? null : cause;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.trimtab.feature.alarms.list;
+
+import dev.trimtab.core.alarm.AlarmId;
+import java.util.ArrayList;
+import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.alarm.Findings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import dev.trimtab.model.TargetId;
+/** What one check of a source has found. For one thread. */
+final class Check implements Findings {
+    /** Of one source, so that none can fill the heap. */
+    static final int FOUND_MAX = 10_000;
+
+    private static final int OF_EACH_TARGET = 10;
+
+private final Map<AlarmId, Finding> found = new HashMap<>();
+    private final Map<TargetId, Integer> counts = new HashMap<>();
+    
+    private final List<Predicate<AlarmId>> kept = new ArrayList<>();
+    private final List<Predicate<AlarmId>> keptBriefly = new ArrayList<>();
+    private final Predicate<AlarmId> isRaised;
+private boolean hasOverflowed;
+
+    Check(Predicate<AlarmId> isRaised) { this.isRaised = isRaised; }
+
+    /** Beyond the limit each target still gets a few, so that one cannot hide the faults of all others. */
+    @Override
+    public void raise(Finding finding) {
+        int ofTarget = counts.merge(finding.id().target(), 1, Integer::sum);
+        boolean hasRoom = found.size() < FOUND_MAX || (ofTarget <= OF_EACH_TARGET && found.size() < 2 * FOUND_MAX);
+        if (hasRoom || isRaised.test(finding.id())) {
+            found.put(finding.id(), finding);
+        } else {
+            hasOverflowed = true;
+        }
+    }
+
+    @Override
+    public void keep(Predicate<AlarmId> unknown) { kept.add(unknown); }
+
+    @Override
+    public void keepBriefly(Predicate<AlarmId> unknown) { keptBriefly.add(unknown); }
+
+    @Override
+    public boolean isRaised(AlarmId id) { return isRaised.test(id); }
+
+    Map<AlarmId, Finding> found() { return found; }
+
+    boolean keeps(AlarmId id) { return kept.stream().anyMatch(unknown -> unknown.test(id)); }
+
+    boolean keepsBriefly(AlarmId id) { return keptBriefly.stream().anyMatch(unknown -> unknown.test(id)); }
+
+    boolean hasOverflowed() { return hasOverflowed; }
+}

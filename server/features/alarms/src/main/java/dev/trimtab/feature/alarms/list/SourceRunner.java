@@ -1,0 +1,122 @@
+package dev.trimtab.feature.alarms.list;
+
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.alarm.AlarmType;
+import java.util.stream.Collectors;
+import com.google.common.collect.Comparators;
+import dev.trimtab.core.controller.Controller;
+import java.time.Duration;
+import java.time.Instant;
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.Set;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.core.target.Targets;
+import java.lang.management.ThreadMXBean;
+import java.util.concurrent.TimeUnit;
+/** Checks one source again and again, with at most a fiftieth of one processor. */
+final class SourceRunner implements Controller {
+    private static final int COST_FACTOR = 50;
+    /** A check that is slow once, as the first one is, delays no other. */
+    private static final Duration BURST = Duration.ofSeconds(10);
+    private static final Duration PAUSE_MIN = Duration.ofMillis(20);
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
+    private static final Duration STALE = Duration.ofSeconds(45);
+
+    private final AlarmSource source;
+    private final Set<String> types;
+    private final AlarmList list;
+    private final Targets targets;
+    private final Debounce debounce = new Debounce();
+    private final Semaphore changes = new Semaphore(0);
+    private Runnable unwatch = () -> {};
+    /** By {@link System#nanoTime}: when the processor time so far is paid off. */
+    private long paidAt = System.nanoTime();
+    private volatile long checkedAt = System.nanoTime();
+    private volatile String problem = "has not run yet";
+
+    SourceRunner(AlarmSource source, AlarmList list, Targets targets) {
+        this.source = source;
+        this.types = source.types().stream().map(AlarmType::name).collect(Collectors.toSet());
+        this.list = list;
+        this.targets = targets;
+    }
+
+    @Override
+    public String name() { return "alarm-sources"; }
+
+    @Override
+    public String subject() { return source.name(); }
+
+    @Override
+    public boolean isLeaderOnly() { return true; }
+
+    @Override
+    public Thread.Builder thread() { return Thread.ofPlatform().daemon(); }
+
+    @Override
+    public void start() {
+        if (source.followsSystem()) {
+            unwatch = targets.feed().watch(() -> {
+                if (changes.availablePermits() == 0) {
+                    changes.release();
+                }
+            });
+        }
+    }
+
+    @Override
+    public void stop() { unwatch.run(); }
+
+    /** Why its alarms may be out of date; empty if they are not. */
+    Optional<String> unchecked() {
+        boolean isLate = System.nanoTime() - checkedAt > STALE.plus(source.interval()).toNanos();
+        return Optional.of(isLate && problem.isEmpty() ? "is late" : problem)
+                .filter(reason -> !reason.isEmpty())
+                .map(reason -> "The check of " + source.name() + " " + reason + ".");
+    }
+
+    @Override
+    public void run(Controller.Context context) throws InterruptedException {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        while (!context.isStopping()) {
+            Instant seen = targets.require(TargetId.SYSTEM).time();
+            long before = threads.getCurrentThreadCpuTime();
+            check();
+            context.succeeded();
+            long now = System.nanoTime();
+            paidAt = Math.min(
+                    Math.max(paidAt, now) + COST_FACTOR * (threads.getCurrentThreadCpuTime() - before),
+                    now + BURST.plus(PAUSE_MAX).toNanos());
+            Duration pause = Duration.ofNanos(paidAt - now).minus(BURST);
+            if (context.sleep(Comparators.max(pause, PAUSE_MIN))) {
+                awaitChange(seen, now + source.interval().toNanos());
+            }
+        }
+    }
+
+    private void awaitChange(Instant seen, long due) throws InterruptedException {
+        while (targets.require(TargetId.SYSTEM).time().equals(seen) || !source.followsSystem()) {
+            if (!changes.tryAcquire(due - System.nanoTime(), TimeUnit.NANOSECONDS) || System.nanoTime() - due > 0) {
+                return;
+            }
+            Thread.sleep(PAUSE_MIN);
+        }
+    }
+
+    void check() throws InterruptedException {
+        var check = new Check(list::isRaised);
+        Set<TargetId> loading = Set.copyOf(targets.loading());
+        try {
+            check.keep(id -> loading.contains(id.target()));
+            source.check(check);
+            list.update(types, debounce, check);
+        } catch (RuntimeException e) {
+            problem = "has failed";
+            throw e;
+        }
+        checkedAt = System.nanoTime();
+        problem = check.hasOverflowed() ? "finds more than " + Check.FOUND_MAX + " alarms, and leaves some out" : "";
+    }
+}

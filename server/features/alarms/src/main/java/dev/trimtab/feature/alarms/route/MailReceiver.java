@@ -1,0 +1,95 @@
+package dev.trimtab.feature.alarms.route;
+
+import java.util.stream.Collectors;
+import java.net.ConnectException;
+import dev.trimtab.core.alarm.Finding;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import dev.trimtab.connections.Login;
+import java.util.Map;
+import java.util.stream.Stream;
+import com.google.common.base.Throwables;
+import java.net.URI;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.util.Properties;
+
+/**
+ * Sends what is new as one mail in plain text.
+ *
+ * @param settings the route's container {@code mail}
+ */
+record MailReceiver(URI address, JsonNode settings, Login login, String portal) implements Receiver {
+    private static final int SUBJECT_MAX = 150;
+    private static final int TOLD_MAX = 100;
+
+    /** A flood is one mail, which names the first ones. */
+    @Override
+    public int eventsMax() { return 10_000; }
+
+    @Override
+    public void send(List<Notice.Event> events) throws DeliveryException {
+        try {
+            var mail = new MimeMessage(Session.getInstance(properties()));
+            mail.setFrom(new InternetAddress(settings.path("from").asText(), true));
+            for (JsonNode to : settings.path("to")) {
+                mail.addRecipient(Message.RecipientType.TO, new InternetAddress(to.asText(), true));
+            }
+            String more = events.size() == 1 ? "" : " (and " + (events.size() - 1) + " more)";
+            mail.setSubject("[Trimtab] " + Finding.printable(headline(events.getFirst()), SUBJECT_MAX) + more, "UTF-8");
+            mail.setHeader("Auto-Submitted", "auto-generated");
+            mail.setText(text(events), "UTF-8");
+            if (login.isPassword()) {
+                Transport.send(mail, login.username(), login.secret());
+            } else {
+                Transport.send(mail);
+            }
+        } catch (MessagingException e) {
+            Throwable cause = Throwables.getRootCause(e);
+            throw new DeliveryException(address.getAuthority() + (cause instanceof ConnectException
+                    ? " takes no connections"
+                    : " does not take the mail: " + String.valueOf(cause.getMessage()).strip()));
+        }
+    }
+
+    private Properties properties() {
+        String security = settings.path("security").asText();
+        var properties = new Properties();
+        properties.put("mail.from", settings.path("from").asText()); // or the Message-ID names the server's user and host
+        Map<String, Object> smtp = Map.of(
+                "host", address.getHost(),
+                "port", address.getPort(),
+                "connectiontimeout", TIMEOUT.toMillis(),
+                "timeout", TIMEOUT.toMillis(),
+                "writetimeout", TIMEOUT.toMillis(),
+                "ssl.enable", security.equals("tls"),
+                "starttls.enable", security.equals("starttls"),
+                "starttls.required", security.equals("starttls"),
+                "ssl.checkserveridentity", true,
+                "socketFactory.fallback", false);
+        smtp.forEach((name, value) -> properties.put("mail.smtp." + name, value.toString()));
+        login.tls().ownContext().ifPresent(tls -> properties.put("mail.smtp.ssl.socketFactory", tls.getSocketFactory()));
+        return properties;
+    }
+
+    private static String headline(Notice.Event event) {
+        Notice notice = event.notice();
+        boolean isRaised = notice.subject().equals(Notice.ALARM) && !event.isEnd();
+        return (isRaised ? notice.severity() : event.type().replace("alarm.", "").replace('.', ' ')) + ": " + notice.text();
+    }
+
+    private String text(List<Notice.Event> events) {
+        String told = events.stream().limit(TOLD_MAX).map(this::paragraph).collect(Collectors.joining("\n"));
+        return events.size() > TOLD_MAX ? told + "\n" + (events.size() - TOLD_MAX) + " more are in the portal.\n" : told;
+    }
+
+    private String paragraph(Notice.Event event) {
+        Notice notice = event.notice();
+        Stream<String> details = Stream.of(notice.resource(), "since " + notice.since(), event.isEnd() ? "" : notice.advice(), notice.link(portal));
+        return headline(event) + "\n" + details.filter(line -> !line.isEmpty()).map(line -> "  " + line + "\n").collect(Collectors.joining());
+    }
+}

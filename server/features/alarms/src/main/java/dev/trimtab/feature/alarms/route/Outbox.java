@@ -1,0 +1,100 @@
+package dev.trimtab.feature.alarms.route;
+
+import java.util.ArrayList;
+import dev.trimtab.core.store.Codec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import com.google.common.collect.Lists;
+import java.util.Map;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Optional;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
+import java.util.stream.Stream;
+import dev.trimtab.core.store.Table;
+/**
+ * What one route has told its receiver, and what it still has to. The news are the difference between that and how things are now, so
+ * nothing queues up while a receiver is away, and a new leader goes on where the last one stopped. For one thread at a time.
+ */
+final class Outbox {
+    private static final Codec<Notice> CODEC = Codec.json(new ObjectMapper(), Notice.class);
+    private static final String PREFIX = "alarms/sent/";
+    private static final int WRITTEN_AT_ONCE = 500;
+
+    private final RecordStore store;
+    private final Table<Notice> table;
+    private final Map<String, Notice> sent = new HashMap<>();
+    /** By the ids of events. */
+    private final Map<String, Instant> waitingSince = new HashMap<>();
+
+    Outbox(RecordStore store, Route route) {
+        this.store = store;
+        this.table = new Table<>(store, PREFIX + route.audience() + "/", CODEC);
+        table.rows().forEach(row -> sent.put(row.id(), row.value()));
+    }
+
+    /** Removes what routes that are gone have told. */
+    static void retain(RecordStore store, List<Route> routes) {
+        List<String> kept = routes.stream().map(route -> route.audience() + "/").toList();
+        new Table<>(store, PREFIX, CODEC).removeIf(row -> kept.stream().noneMatch(row.id()::startsWith));
+    }
+
+    /** The events that have waited long enough, the oldest first. */
+    List<Notice.Event> due(Situation now, Instant time, Duration collectFor) {
+        List<Notice.Event> events = new ArrayList<>();
+        for (Notice notice : now.news()) {
+            if (!sent.containsKey(notice.id())) {
+                events.add(new Notice.Event(notice.subject().equals(Notice.ALARM) ? "alarm.raised" : "approval.waiting", notice, null, false));
+            }
+        }
+        sent.forEach((id, told) -> {
+            Notice present = now.lasting().get(id);
+            if (present == null) {
+                String end = told.subject().equals(Notice.ALARM) ? "alarm." + now.ends().getOrDefault(id, "cleared") : "approval.ended";
+                events.add(new Notice.Event(end, told, told, true));
+            } else if (!present.severity().equals(told.severity())) {
+                events.add(new Notice.Event("alarm.changed", present, told, false));
+            }
+        });
+        Map<Notice.Event, Instant> since = new LinkedHashMap<>();
+        events.forEach(event -> since.put(event, waitingSince.getOrDefault(key(event), time)));
+        waitingSince.clear();
+        since.forEach((event, first) -> waitingSince.put(key(event), first));
+        return since.entrySet().stream()
+                .filter(one -> Duration.between(one.getValue(), time).abs().compareTo(collectFor) >= 0)
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static String key(Notice.Event event) { return event.type() + event.notice().id(); }
+
+    /** All that has been told and lasts, with the text of now. */
+    List<Notice.Event> repeated(Situation now) {
+        return sent.entrySet().stream()
+                .flatMap(told -> Stream.ofNullable(now.lasting().get(told.getKey()))
+                        .filter(present -> present.severity().equals(told.getValue().severity())))
+                .map(notice -> new Notice.Event("alarm.raised", notice, notice, false))
+                .toList();
+    }
+
+    /** If they are not delivered, they go last next time, so that an event that the receiver refuses holds up no other. */
+    void postpone(List<Notice.Event> events, Instant due) {
+        events.forEach(event -> waitingSince.computeIfPresent(key(event), (_, _) -> due));
+    }
+
+    /** If this cannot be stored, this leader does not send them again, but the next one does. */
+    void delivered(List<Notice.Event> events) {
+        events.forEach(event -> sent.compute(event.notice().id(), (_, _) -> event.isEnd() ? null : event.notice()));
+        for (List<Notice.Event> some : Lists.partition(events, WRITTEN_AT_ONCE)) {
+            List<RecordChange> changes = some.stream()
+                    .map(event -> event.notice().id())
+                    .map(id -> table.change(id, table.find(id), Optional.ofNullable(sent.get(id))))
+                    .toList();
+            store.change(changes);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.trimtab.feature.alarms.route;
+
+import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.feature.alarms.list.AlarmGroup;
+import java.util.ArrayList;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.trimtab.core.alarm.Resource;
+/**
+ * How things are for one route.
+ *
+ * @param news what its receiver should know, the worst first
+ * @param lasting the same by their ids, and what is not over although it would not be sent now: an alarm that has come beneath another one
+ * @param ends why an alarm whose cause lasts is over for the receiver: {@code closed}, {@code shelved}, or {@code withdrawn} from the route
+ */
+record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, String> ends) {
+    /** One that waits, with all targets that it is about. */
+    record Approval(List<String> targets, Notice notice) {}
+
+    /** A route is also told that it has failed itself: retrying that is how it finds out that it works again. */
+    static Situation of(Route route, List<Alarm> alarms, List<Approval> approvals, Function<String, String> advice) {
+        Function<Alarm, Notice> notice = alarm -> Notice.of(alarm, advice.apply(alarm.id().type()));
+        Resource itself = route.resource();
+        var now = new Situation(new ArrayList<>(), new HashMap<>(), new HashMap<>());
+        List<Alarm> severe = new ArrayList<>();
+        for (Alarm alarm : alarms.stream().filter(Alarm::isRaised).toList()) {
+            boolean isOwn = alarm.id().resource().equals(itself);
+            boolean isAbout = isOwn || route.isAbout(alarm.id().target().value());
+            Notice one = notice.apply(alarm);
+            if (isAbout && alarm.needsSomebody()) {
+                now.lasting.put(one.id(), one);
+            } else {
+                now.ends.put(one.id(), alarm.isClosed() ? "closed" : isAbout ? "shelved" : "withdrawn");
+            }
+            if (isOwn || (isAbout && !route.minSeverity().isAbove(alarm.severity()))) {
+                severe.add(alarm);
+            }
+        }
+        AlarmGroup.of(severe).stream().map(AlarmGroup::top).filter(Alarm::needsSomebody).map(notice).forEach(now.news::add);
+        for (Approval approval : approvals) {
+            if (route.approvals() && approval.targets().stream().allMatch(route::isAbout)) {
+                now.news.add(approval.notice());
+                now.lasting.put(approval.notice().id(), approval.notice());
+            }
+        }
+        return now;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.trimtab.feature.alarms.site;
+
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.alarm.AlarmType;
+import java.util.ArrayList;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.alarm.Findings;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import dev.trimtab.core.alarm.Severity;
+import java.util.function.Supplier;
+import dev.trimtab.feature.alarms.source.TargetCache;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+/** Pools of addresses that are nearly full: the IP domains of sites, and the prefixes that any model allocates from. */
+public final class PoolAlarms implements AlarmSource {
+    private static final AlarmType FULL = new AlarmType("pool-nearly-full", "Enlarge the subnet, or add another one.");
+
+    private final Targets targets;
+    private final Supplier<NetworkSettings> settings;
+    private final TargetCache<List<Finding>> found = new TargetCache<>();
+
+    public PoolAlarms(Targets targets, Supplier<NetworkSettings> settings) {
+        this.targets = targets;
+        this.settings = settings;
+    }
+
+    @Override
+    public String name() { return "pools"; }
+
+    @Override
+    public List<AlarmType> types() { return List.of(FULL); }
+
+    @Override
+    public void check(Findings findings) {
+        int fullAt = settings.get().poolFullAt();
+        found.of(targets.all(), view -> List.of(view.snapshot().transaction(), fullAt), view -> full(view, fullAt))
+                .forEach(some -> some.forEach(findings::raise));
+    }
+
+    private static List<Finding> full(TargetView view, int fullAt) {
+        List<Finding> full = new ArrayList<>();
+        for (Site site : Site.of(view)) {
+            Map<String, Set<String>> devices = new HashMap<>();
+            site.servedGroups().forEach(group -> Site.members(group)
+                    .forEach(devices.computeIfAbsent(group.text("ip-domain"), _ -> new HashSet<>())::add));
+            for (DataNode domain : site.config().entries("ip-domain")) {
+                String id = domain.text("ip-domain-id");
+                String subnet = domain.text("subnet");
+                long size = Math.max(1, (1L << (32 - Integer.parseInt(subnet.substring(subnet.indexOf('/') + 1)))) - 2);
+                int used = devices.getOrDefault(id, Set.of()).size();
+                if (used > 0 && used * 100L >= size * fullAt) {
+                    full.add(new Finding(FULL.at(site.entry("ip-domain", id)), used > size ? Severity.MAJOR : Severity.MINOR,
+                            "The IP domain " + id + " at " + site.name() + " has " + size + " addresses for " + used + " devices"));
+                }
+            }
+        }
+        return full;
+    }
+}

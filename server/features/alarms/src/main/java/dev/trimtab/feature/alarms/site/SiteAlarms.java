@@ -1,0 +1,151 @@
+package dev.trimtab.feature.alarms.site;
+
+import dev.trimtab.core.alarm.AlarmId;
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.alarm.AlarmType;
+import dev.trimtab.feature.alarms.source.BackendAlarms;
+import java.util.stream.Collectors;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.alarm.Findings;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import dev.trimtab.core.alarm.Resource;
+import java.util.Set;
+import dev.trimtab.core.alarm.Severity;
+import java.util.SortedSet;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import java.util.TreeSet;
+import java.net.URI;
+import java.net.URISyntaxException;
+/**
+ * User planes that are down, and sites that are lost.
+ *
+ * <p>A site is lost when at least two of its parts are down and none is known to work. Its parts are each user plane, each cell, the fabric,
+ * and its probes. Its core counts only when it is down, since it may run elsewhere.
+ */
+public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSource {
+    private static final AlarmType USER_PLANE = new AlarmType("user-plane-down", "Check the user plane's pod or host. Its slices carry no traffic.");
+    private static final AlarmType LOST = new AlarmType("site-lost", "Check the site's power and its link. The alarms beneath follow from this.");
+    private static final String UP = "/upf/measured/up";
+
+    @Override
+    public String name() { return "sites"; }
+
+    @Override
+    public List<AlarmType> types() { return List.of(USER_PLANE, LOST); }
+
+    @Override
+    public void check(Findings findings) {
+        Map<String, DataNode> states = BackendAlarms.states(targets);
+        boolean hasDial = DataNode.root(targets.require(TargetId.SYSTEM), Content.CONFIG).at("system", "telemetry").entries("dial").stream()
+                .anyMatch(dial -> dial.text("path").endsWith(UP));
+        Set<AlarmId> unmeasured = new HashSet<>();
+        Set<AlarmId> unknown = new HashSet<>();
+        for (TargetView view : targets.all()) {
+            List<Site> sites = Site.of(view);
+            DataNode state = states.getOrDefault(view.snapshot().target().value(), DataNode.MISSING);
+            Map<String, List<DataNode>> systems = (sites.isEmpty() ? List.<DataNode>of() : state.entries("system")).stream()
+                    .collect(Collectors.groupingBy(system -> authority(system.text("address"))));
+            for (Site site : sites) {
+                var parts = new Parts(site, systems);
+                userPlanes(site, parts, findings, unmeasured);
+                if (parts.count(probes.works(site)).isLost()) {
+                    findings.raise(new Finding(LOST.at(site.resource()), Severity.CRITICAL,
+                                    "The " + site.name() + " is lost: nothing answers of " + String.join(", ", parts.down))
+                            .causing(parts.effects)
+                            .causingAllBelow());
+                } else if (!parts.hasWorking) {
+                    unknown.add(LOST.at(site.resource()));
+                }
+            }
+        }
+        findings.keep(id -> hasDial && unmeasured.contains(id));
+        findings.keepBriefly(unknown::contains);
+    }
+
+    private static void userPlanes(Site site, Parts parts, Findings findings, Set<AlarmId> unmeasured) {
+        Map<String, DataNode> states = site.state().entries("upf", "upf-id");
+        for (DataNode upf : site.config().entries("upf")) {
+            String id = upf.text("upf-id");
+            String up = states.getOrDefault(id, DataNode.MISSING).at("measured").text("up");
+            AlarmId alarm = USER_PLANE.at(site.entry("upf", id));
+            if (up.equals("false")) {
+                findings.raise(new Finding(alarm, Severity.MAJOR, "The user plane " + id + " at " + site.name() + " is down: Prometheus cannot reach it"));
+            } else if (up.isEmpty()) {
+                unmeasured.add(alarm);
+            }
+            Optional<Boolean> answers = parts.answers(upf.text("config-endpoint"));
+            parts.add("user plane " + id, up.isEmpty() ? answers : Optional.of(up.equals("true")));
+        }
+    }
+
+    /** Host and port; empty for what is no URL. */
+    private static String authority(String url) {
+        try {
+            return Objects.requireNonNullElse(new URI(url).getRawAuthority(), "").toLowerCase(Locale.ROOT);
+        } catch (URISyntaxException _) {
+            return "";
+        }
+    }
+
+    /** The parts of one site that say whether it is there. */
+    private static final class Parts {
+        private static final int NAMED_MAX = 10;
+
+        private final Site site;
+        private final Map<String, List<DataNode>> systems;
+        private final SortedSet<String> down = new TreeSet<>();
+        private final Set<AlarmId> effects = new HashSet<>();
+        private boolean hasWorking;
+
+        /** @param systems behind the target's adapters, by host and port */
+        Parts(Site site, Map<String, List<DataNode>> systems) {
+            this.site = site;
+            this.systems = systems;
+        }
+
+        /** Adds all but the user planes. */
+        Parts count(Optional<Boolean> probes) {
+            DataNode config = site.config();
+            add("its probes", probes);
+            add("its fabric", answers(config.at("fabric").text("endpoint")));
+            config.entries("small-cell").forEach(cell -> add("cell " + cell.text("small-cell-id"), answers(cell.text("control-endpoint"))));
+            for (String core : List.of("core-4g", "core-5g")) {
+                add("its core", answers(config.at("connectivity-service", core).text("endpoint")).filter(works -> !works));
+            }
+            return this;
+        }
+
+        /** Whether the system at a URL answers. One that cannot be read says nothing until it fails. */
+        Optional<Boolean> answers(String url) {
+            Optional<Boolean> answers = Optional.empty();
+            for (DataNode system : authority(url).isEmpty() ? List.<DataNode>of() : systems.getOrDefault(authority(url), List.of())) {
+                String status = system.text("status");
+                if (status.equals("unreachable")) {
+                    effects.add(AlarmType.BACKEND_UNREACHABLE.at(Resource.of(site.target()), system.text("name")));
+                    answers = answers.or(() -> Optional.of(false));
+                } else if (status.equals("in-sync") || status.equals("refused")) {
+                    answers = Optional.of(true);
+                }
+            }
+            return answers;
+        }
+
+        void add(String part, Optional<Boolean> works) {
+            hasWorking |= works.orElse(false);
+            if (!works.orElse(true) && down.size() < NAMED_MAX) {
+                down.add(part);
+            }
+        }
+
+        boolean isLost() { return down.size() >= 2 && !hasWorking; }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.trimtab.feature.alarms.source;
+
+import dev.trimtab.feature.alarms.list.AlarmTree;
+import java.util.stream.Collectors;
+import dev.trimtab.core.read.Comparison;
+import java.time.Duration;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelId;
+import java.util.Optional;
+import dev.trimtab.engine.schema.SchemaNode;
+import java.util.Set;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.model.TargetId;
+/**
+ * An entry of {@code /system/alarms/rule}.
+ *
+ * @param targets empty for all of the model
+ * @param lasts the condition under which a raised alarm stays
+ */
+public record AlarmRule(
+        String name, String text, String model, Set<String> targets, LeafPattern leaves, Comparison raises, Comparison lasts,
+        Duration duration, Severity severity, boolean keepsIfMissing) {
+    public static AlarmRule parse(JsonNode json) {
+        Comparison raises = Comparison.parse(json);
+        return new AlarmRule(
+                json.path("name").asText(),
+                json.path("text").asText(),
+                json.path("model").asText(),
+                json.path("target").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+                LeafPattern.parse(json.path("path").asText()),
+                raises,
+                new Comparison(raises.kind(), json.path("clear-at").asText(raises.operand())),
+                Duration.ofSeconds(json.path("duration").asLong()),
+                Severity.of(json.path("severity").asText()),
+                json.path("if-missing").asText().equals("keep"));
+    }
+
+    public boolean isFor(TargetId target, ModelId id) {
+        return id.name().equals(model) && (targets.isEmpty() || targets.contains(target.value()));
+    }
+
+    /** Its leaf in a model; empty if the model has none that it can watch. A rule about alarms would raise itself without end. */
+    public Optional<SchemaNode> leaf(LoadedModel in) {
+        boolean isOfAlarms = in.id().equals(SystemModel.ID) && leaves.overlaps(AlarmTree.ALARMS);
+        return leaves.in(in).filter(leaf -> !isOfAlarms && !leaf.config() && !leaf.isSecret() && raises.fits(leaf));
+    }
+}

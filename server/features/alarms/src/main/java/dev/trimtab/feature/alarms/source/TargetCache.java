@@ -1,0 +1,26 @@
+package dev.trimtab.feature.alarms.source;
+
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.core.target.TargetView;
+/** A result for each target, computed again only when what it depends on has changed. For one thread. */
+public final class TargetCache<T> {
+    private Map<TargetId, Entry<T>> entries = Map.of();
+
+    private record Entry<T>(Object version, T result) {}
+
+    /** @param version is equal for as long as the result is; it must not hold the tree */
+    public List<T> of(List<TargetView> views, Function<TargetView, Object> version, Function<TargetView, T> compute) {
+        Map<TargetId, Entry<T>> next = new HashMap<>();
+        for (TargetView view : views) {
+            Entry<T> known = entries.get(view.snapshot().target());
+            Object now = version.apply(view);
+            next.put(view.snapshot().target(), known != null && known.version().equals(now) ? known : new Entry<>(now, compute.apply(view)));
+        }
+        entries = next;
+        return next.values().stream().map(Entry::result).toList();
+    }
+}

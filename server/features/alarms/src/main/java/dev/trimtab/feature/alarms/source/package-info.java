@@ -1,0 +1,5 @@
+/** The sources of alarms that no other feature has: the server, backends, pools and rules. */
+@NullMarked
+package dev.trimtab.feature.alarms.source;
+
+import org.jspecify.annotations.NullMarked;
