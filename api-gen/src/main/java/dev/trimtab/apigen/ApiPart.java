@@ -4,6 +4,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one document describes: a node of a model with everything below it, or, where that is too much for one document, the node
@@ -27,7 +28,11 @@ public record ApiPart(LoadedModel model, SchemaNode top, boolean whole) {
 
     /** Whether a node that stands directly below {@link #top}, or is that, belongs to this part; what is below it then does too. */
     boolean describes(SchemaNode node) {
-        return whole || node == top || node.children().isEmpty();
+        return whole || node == top || node.children().isEmpty() || isInAction(node);
+    }
+
+    private static boolean isInAction(@Nullable SchemaNode node) {
+        return node != null && (node.isParameters() || isInAction(node.parent()));
     }
 
     static List<ApiPart> of(LoadedModel model, int nodesMax) {

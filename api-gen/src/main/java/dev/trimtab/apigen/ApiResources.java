@@ -1,5 +1,6 @@
 package dev.trimtab.apigen;
 
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.util.Collections;
 import java.util.List;
@@ -13,8 +14,24 @@ import java.util.Map;
  * @param patches name of what can be merged into each of those that clients may write
  */
 record ApiResources(
-        ApiPart part, List<Resource> resources, Map<SchemaNode, String> schemas, Map<SchemaNode, String> patches) {
+        ApiPart part,
+        List<Resource> resources,
+        List<Call> calls,
+        Map<SchemaNode, String> schemas,
+        Map<SchemaNode, String> patches) {
+    /**
+     * An action of a resource.
+     *
+     * @param name unique in the model, as that of a resource
+     */
+    record Call(Resource resource, SchemaAction action, String name) {
+        String template() {
+            return resource.template() + "/" + action.name();
+        }
+    }
+
     ApiResources {
+        calls = List.copyOf(calls);
         resources = List.copyOf(resources);
         schemas = Collections.unmodifiableMap(schemas);
         patches = Collections.unmodifiableMap(patches);

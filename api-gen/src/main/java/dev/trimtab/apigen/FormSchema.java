@@ -19,24 +19,37 @@ public final class FormSchema implements NodeSchemas.Layout {
     private final SchemaNode top;
     private final NodeSchemas schemas;
 
-    private FormSchema(LoadedModel model, SchemaNode top) {
+    private final boolean withLists;
+
+    private FormSchema(LoadedModel model, SchemaNode top, boolean withLists) {
+        this.withLists = withLists;
         this.top = top;
         this.schemas = new NodeSchemas(model, this);
     }
 
     /** Schema of {@code node}, which belongs to {@code model}: JSON Schema 2020-12 with {@code x-yang-} members. */
     public static ObjectNode of(LoadedModel model, SchemaNode node) {
-        var form = new FormSchema(model, node);
+        var form = new FormSchema(model, node, false);
+        return form.member(node, form.schemas.of(node));
+    }
+
+    /** The same with the entries of all lists below the node, as for the input of an action. */
+    public static ObjectNode whole(LoadedModel model, SchemaNode node) {
+        var form = new FormSchema(model, node, true);
         return form.member(node, form.schemas.of(node));
     }
 
     @Override
     public @Nullable ObjectNode object(SchemaNode node) {
-        if (node.kind() == SchemaNode.Kind.LIST && node != top) {
+        if (node.kind() == SchemaNode.Kind.LIST && node != top && !withLists) {
             return null;
         }
         ObjectNode schema = schemas.object(node);
         choices(node, schema);
+        if (!node.actions().isEmpty()) {
+            ArrayNode names = schema.putArray("x-yang-actions");
+            node.actions().forEach(action -> names.add(action.name()));
+        }
         return schema;
     }
 

@@ -60,6 +60,9 @@ public final class OpenApiDocument {
         for (Resource resource : resources.resources()) {
             member(resource.template(), operations.pathItem(resource));
         }
+        for (ApiResources.Call call : resources.calls()) {
+            member(call.template(), operations.pathItem(call));
+        }
         json.writeEndObject();
         json.writeObjectFieldStart("components");
         components();

@@ -42,6 +42,46 @@ final class Operations {
         return item;
     }
 
+    ObjectNode pathItem(ApiResources.Call call) {
+        ObjectNode item = JSON.objectNode();
+        ArrayNode parameters = item.putArray("parameters");
+        call.resource().parameters().forEach(parameter -> parameters.add(parameter(parameter)));
+        ObjectNode operation = item.putObject("post").put("operationId", "call" + call.name());
+        operation.putArray("tags").add(call.resource().tag());
+        operation.put("summary", "Call the action " + call.action().name());
+        if (!call.action().description().isEmpty()) {
+            operation.put("description", Constraints.flowing(call.action().description()));
+        }
+        SchemaNode input = call.action().input();
+        operation.set(
+                "requestBody",
+                content("application/json", wholes.object(input))
+                        .put("required", !input.children().isEmpty()));
+        operation.set("responses", callResponses(call.action().output()));
+        return item;
+    }
+
+    private ObjectNode callResponses(SchemaNode output) {
+        ObjectNode responses = JSON.objectNode();
+        if (output.children().isEmpty()) {
+            responses.putObject("204").put("description", "The action was carried out.");
+        } else {
+            responses
+                    .putObject("200")
+                    .put("description", "The output of the action.")
+                    .putObject("content")
+                    .putObject("application/json")
+                    .set("schema", wholes.object(output));
+        }
+        responses.set("400", reference("responses", "Malformed"));
+        responses.set("401", reference("responses", "Unauthenticated"));
+        responses.set("403", reference("responses", "Denied"));
+        responses.set("404", reference("responses", "NotFound"));
+        responses.set("422", reference("responses", "Invalid"));
+        responses.set("default", reference("responses", "Failed"));
+        return responses;
+    }
+
     /** Those that a client needs. The others work too, and do what one of these does on the entries of a list or the object around. */
     private static Set<Verb> verbs(Resource resource) {
         Set<Verb> verbs = resource.kind() == Resource.Kind.LIST

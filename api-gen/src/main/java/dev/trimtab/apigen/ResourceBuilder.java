@@ -2,6 +2,7 @@ package dev.trimtab.apigen;
 
 import dev.trimtab.apigen.Resource.Kind;
 import dev.trimtab.apigen.Resource.Parameter;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,7 +50,27 @@ final class ResourceBuilder {
 
     ApiResources build() {
         visit(part.top(), place(part.top()));
-        return new ApiResources(part, resources, schemas, patches);
+        // Last, so that an action changes the name of no resource.
+        List<ApiResources.Call> calls = new ArrayList<>();
+        for (Resource resource : resources) {
+            if (resource.kind() != Kind.LIST) {
+                resource.node().actions().forEach(action -> calls.add(call(resource, action)));
+            }
+        }
+        return new ApiResources(part, resources, calls, schemas, patches);
+    }
+
+    private ApiResources.Call call(Resource resource, SchemaAction action) {
+        nameParameters(action.input(), "Input");
+        if (!action.output().children().isEmpty()) {
+            nameParameters(action.output(), "Output");
+        }
+        return new ApiResources.Call(resource, action, names.type(action.input(), model, ""));
+    }
+
+    private void nameParameters(SchemaNode node, String suffix) {
+        schemas.put(node, names.type(node, model, suffix));
+        node.children().stream().filter(ResourceBuilder::isObject).forEach(child -> nameParameters(child, suffix));
     }
 
     private Place place(SchemaNode node) {

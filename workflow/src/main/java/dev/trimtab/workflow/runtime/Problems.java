@@ -23,6 +23,8 @@ final class Problems {
                     Failure.Proposed _ -> Problem.standard("runtime", 409, detail);
             case Failure.Unsupported _ -> Problem.standard("runtime", 501, detail);
             case Failure.Refused _ -> Problem.standard("communication", 502, detail);
+            case Failure.ActionFailed failed ->
+                Problem.standard("communication", failed.isUnanswered() ? 504 : 502, detail);
             case Failure.Throttled _, Failure.NoRoom _ -> Problem.standard("runtime", 429, detail);
             case Failure.Unavailable _ -> Problem.standard("communication", 503, detail);
             case Failure.OutcomeUnknown _ -> Problem.standard("communication", 504, detail);

@@ -47,6 +47,7 @@ final class Statuses {
             case Failure.Conflict _, Failure.Refused _ -> Status.ABORTED;
             case Failure.FailedPrecondition _, Failure.GuardRail _, Failure.ApprovalRequired _, Failure.Proposed _ ->
                 Status.FAILED_PRECONDITION;
+            case Failure.ActionFailed _ -> Status.UNKNOWN;
             case Failure.Throttled _, Failure.NoRoom _ -> Status.RESOURCE_EXHAUSTED;
             case Failure.Unavailable _ -> Status.UNAVAILABLE;
             case Failure.OutcomeUnknown _ -> Status.DEADLINE_EXCEEDED;

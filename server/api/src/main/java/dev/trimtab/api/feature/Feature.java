@@ -3,6 +3,7 @@ package dev.trimtab.api.feature;
 import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
+import dev.trimtab.core.action.Actions;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.workflow.runtime.Library;
@@ -28,6 +29,9 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** Adds its functions of workflows, and workflows that run without being configured. */
     default void workflows(Library library) {}
+
+    /** Registers its handlers of YANG actions and RPCs. */
+    default void actions(Actions actions) {}
 
     /** Adds its present values to a scrape. */
     default void metrics(Samples samples) {}

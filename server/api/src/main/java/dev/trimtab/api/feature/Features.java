@@ -27,6 +27,7 @@ public final class Features implements AutoCloseable {
         all.add(feature);
         feature.checks().forEach(platform.transactions().admission()::add);
         feature.workflows(platform.library());
+        feature.actions(platform.actions().actions());
         parts.keep(platform.instruments().metrics().add(feature::metrics)::run);
     }
 

@@ -85,6 +85,7 @@ final class GnmiFailures {
             case Failure.Conflict _, Failure.Refused _ -> Code.ABORTED;
             case Failure.FailedPrecondition _, Failure.GuardRail _, Failure.ApprovalRequired _, Failure.Proposed _ ->
                 Code.FAILED_PRECONDITION;
+            case Failure.ActionFailed _ -> Code.UNKNOWN;
             case Failure.Throttled _, Failure.NoRoom _ -> Code.RESOURCE_EXHAUSTED;
             case Failure.Unavailable _ -> Code.UNAVAILABLE;
             case Failure.OutcomeUnknown _ -> Code.DEADLINE_EXCEEDED;
@@ -97,7 +98,7 @@ final class GnmiFailures {
             case Failure.Invalid invalid -> List.of(violations(invalid.violations()));
             case Failure.Malformed(Path path, String message) -> place(path, message);
             case Failure.UnknownNode(Path path, String message) -> place(path, message);
-            case Failure.NoRoom _ -> List.of();
+            case Failure.NoRoom _, Failure.ActionFailed _ -> List.of();
             case Failure.Throttled throttled -> List.of(retry(throttled.retryAfter()));
             case Failure.Unavailable unavailable -> List.of(retry(unavailable.retryAfter()));
             case Failure.Conflict(var target, var base, var actual) ->

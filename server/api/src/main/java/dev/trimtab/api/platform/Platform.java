@@ -7,6 +7,7 @@ import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changerequest.ChangeRequests;
@@ -44,6 +45,7 @@ public final class Platform {
     private final ChangeSets changeSets;
     private final ChangeRequests changeRequests;
     private final Workflows workflows;
+    private final ActionService actions;
     private volatile Ownership ownership = Ownership.USERS;
     private volatile UnfinishedWork unfinishedWork = UnfinishedWork.NONE;
 
@@ -53,6 +55,8 @@ public final class Platform {
         ConfigStore store = base.store();
         Targets targets = base.targets();
         reads = new ReadService(targets, base.authorizer(), base.audit());
+        actions = new ActionService(
+                reads, base.authorizer(), base.transactions().admission(), base.audit(), ActionService.TIMEOUT);
         history = new History(store, targets, base.models(), base.authorizer());
         past = new PastService(store, base.models(), reads);
         picks = new PickService(base.plugins());
@@ -90,6 +94,10 @@ public final class Platform {
 
     public ReadService reads() {
         return reads;
+    }
+
+    public ActionService actions() {
+        return actions;
     }
 
     public History history() {

@@ -8,6 +8,7 @@ import static io.javalin.http.HandlerType.PUT;
 
 import dev.trimtab.api.identity.People;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.data.ActionResource;
 import dev.trimtab.api.rest.data.FindResource;
 import dev.trimtab.api.rest.data.FormResource;
 import dev.trimtab.api.rest.data.PickResource;
@@ -155,6 +156,10 @@ final class CoreRoutes {
                         POST,
                         session.guarded(Action.CHANGE, imports::commit)));
         routes.get("/api/v1/backup", session.administers(new BackupResource(services.backups())::get));
+        var actions = new ActionResource(services);
+        routes.add(
+                "/api/v1/targets/{target}/actions",
+                Map.of(GET, session.known(actions::list), POST, session.known(actions::post)));
         var find = new FindResource(configurations);
         routes.get("/api/v1/targets/{target}/references", session.known(find::references));
         routes.get("/api/v1/search", session.known(find::search));

@@ -8,6 +8,7 @@ import static io.javalin.http.HandlerType.POST;
 import static io.javalin.http.HandlerType.PUT;
 
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.data.ActionResource;
 import dev.trimtab.api.rest.data.Conditions;
 import dev.trimtab.api.rest.data.Dialect;
 import dev.trimtab.api.rest.data.ListPages;
@@ -60,13 +61,14 @@ public final class RestApi {
     public Map<HandlerType, Handler> nodes(NodeUrls urls) {
         var reads = new ModelReads(configurations, pages, urls, fingerprints, platform.ownership(), dialect);
         ModelWrites writes = writes(urls);
+        var actions = new ActionResource(platform);
         return Map.of(
-                GET, session.known(urls == NodeUrls.OF_MODEL ? dialect.get(reads::get) : reads::get),
-                PUT, session.conditional(writes::put),
-                POST, session.conditional(writes::post),
-                PATCH, session.conditional(writes::patch),
-                DELETE, session.conditional(writes::delete),
-                OPTIONS, session.conditional(reads::options));
+                GET, session.known(actions.or(urls, urls == NodeUrls.OF_MODEL ? dialect.get(reads::get) : reads::get)),
+                PUT, session.conditional(actions.or(urls, writes::put)),
+                POST, session.conditional(actions.or(urls, writes::post)),
+                PATCH, session.conditional(actions.or(urls, writes::patch)),
+                DELETE, session.conditional(actions.or(urls, writes::delete)),
+                OPTIONS, session.conditional(actions.or(urls, reads::options)));
     }
 
     ModelWrites writes(NodeUrls urls) {

@@ -830,6 +830,55 @@ paths:
       summary: Delete a node
       parameters: *write-options
       responses: *write-existing
+  /api/v1/targets/{target}/actions:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listActions
+      tags: [data]
+      summary: List the YANG actions of a node, or the RPCs of the root
+      parameters:
+        - {name: path, in: query, description: Of the node. Without it the root., schema: {type: string}}
+      responses:
+        <<: *read-one
+        '200':
+          description: Its actions, by name.
+          content:
+            application/json:
+              schema:
+                title: NodeActions
+                type: object
+                required: [actions]
+                properties:
+                  actions:
+                    type: array
+                    items:
+                      title: NodeAction
+                      type: object
+                      required: [name, path, may-call, implemented, input, output]
+                      properties:
+                        name: {type: string}
+                        path: {type: string, description: Of the action on this node.}
+                        may-call: {type: boolean, description: Whether you have the right to call it.}
+                        implemented: {type: boolean, description: 'Whether a feature, a plugin or an adapter may answer it.'}
+                        input: {type: object, description: The JSON schema of the input.}
+                        output: {type: object, description: The JSON schema of the output.}
+    post:
+      operationId: callAction
+      tags: [data]
+      summary: Call a YANG action or RPC
+      description: The path is that of the node, and then the name of the action. Each request is carried out, so do not repeat it blindly.
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+      requestBody:
+        description: The members of the input; at most 256 KiB.
+        content: *any
+      responses:
+        <<: *read-one
+        '200':
+          description: The members of the output.
+          content: *any
+        '403': {$ref: '#/components/responses/Denied'}
+        '422': {$ref: '#/components/responses/Invalid'}
   /api/v1/targets/{target}/references:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:
@@ -1935,7 +1984,7 @@ paths:
         - name: action
           in: query
           description: Only what is of this kind.
-          schema: {type: string, enum: [sign-in, read, change, rollback, administer]}
+          schema: {type: string, enum: [sign-in, read, change, rollback, administer, call]}
         - name: outcome
           in: query
           description: Only what ended so.
@@ -2763,7 +2812,7 @@ components:
         method: {type: string, description: 'How they proved it, such as password.'}
         edge: {type: string, description: 'Through what: rest, gnmi, or the server itself.'}
         address: {type: string}
-        action: {type: string, enum: [sign-in, read, change, rollback, administer]}
+        action: {type: string, enum: [sign-in, read, change, rollback, administer, call]}
         outcome: {type: string, enum: [done, denied, failed, unknown]}
         what: {type: array, items: {type: string}, maxItems: 20}
         count: {type: integer, description: 'How many things it was; `what` has the first ones.'}
@@ -2812,7 +2861,7 @@ components:
             type: object
             required: [action, access, reasons]
             properties:
-              action: {type: string, enum: [read, write, subscribe, rollback, admin, audit, reveal]}
+              action: {type: string, enum: [read, write, subscribe, rollback, admin, audit, reveal, call]}
               access: &access
                 type: string
                 enum: [all, some, none]

@@ -171,6 +171,8 @@ final class RefusalsTest {
         "GET,    /api/v1/targets/probe/url?path=/things,           404, 404",
         "GET,    /api/v1/targets/acme/references?path=/traffic-class, 200, 404",
         "GET,    /api/v1/targets/acme/references?path=/template,   404, 404",
+        "GET,    /api/v1/targets/acme/actions,                     200, 404",
+        "POST,   /api/v1/targets/probe/actions?path=/restart,      404, 404",
         "GET,    /api/v1/search?q=video,                           200, 200",
         "GET,    /api/v1/search?q=video&target=probe,              404, 404",
         "GET,    /api/v1/targets/acme/diff?from=0,                 200, 404",

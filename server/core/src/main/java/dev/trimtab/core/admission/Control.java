@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * A command that decides who may change a target, and changes no configuration itself.
+ * A command that changes no configuration itself: it decides who may change a target, or calls an action.
  *
- * @param author of the commit that it is about; the principal's own name for a claim
+ * @param author of the commit that it is about; the principal's own name for a claim and a call
  * @param duration from that commit to its new deadline; zero unless it is extended
  */
 public record Control(Kind kind, Principal principal, String author, Duration duration) {
@@ -16,7 +16,9 @@ public record Control(Kind kind, Principal principal, String author, Duration du
         CANCEL,
         EXTEND,
         /** Of mastership among gNMI clients. */
-        CLAIM;
+        CLAIM,
+        /** Of a YANG action or RPC, whose effects the server does not know. */
+        CALL;
 
         public String verb() {
             return name().toLowerCase(Locale.ROOT);

@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -140,7 +142,7 @@ record RulePathCheck(Models models, Function<@Nullable NormalizedNode, List<Rule
         }
         PathElement first = path.getFirst();
         String name = first.name().substring(first.name().indexOf(':') + 1);
-        return node.children().stream()
+        return Stream.concat(node.children().stream(), node.actions().stream().map(SchemaAction::input))
                 .filter(child -> child.name().equals(name))
                 .filter(child ->
                         first.keys().entrySet().stream().allMatch(key -> takes(child, key.getKey(), key.getValue())))

@@ -29,7 +29,9 @@ public record AuditEvent(
         READ,
         CHANGE,
         ROLLBACK,
-        ADMINISTER
+        ADMINISTER,
+        /** Of a YANG action or RPC. */
+        CALL
     }
 
     /** What became of it. */
@@ -46,6 +48,7 @@ public record AuditEvent(
             return switch (failure) {
                 case Failure.Denied _, Failure.Unauthenticated _, Failure.Throttled _, Failure.GuardRail _ -> DENIED;
                 case Failure.OutcomeUnknown _ -> UNKNOWN;
+                case Failure.ActionFailed failed -> failed.isUnanswered() ? UNKNOWN : FAILED;
                 default -> FAILED;
             };
         }

@@ -10,5 +10,7 @@ public enum Action {
     /** See who did what, and who may do what; asked about the target {@code system} only. */
     AUDIT,
     /** See the values of secrets, where they may be read at all. */
-    REVEAL
+    REVEAL,
+    /** Call YANG actions and RPCs; asked about the path of the action, such as {@code /site[site-id=a]/restart}. */
+    CALL
 }

@@ -3,6 +3,7 @@ package dev.trimtab.core.catalog;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
@@ -166,7 +167,7 @@ public final class DenyCheck {
             return Stream.of(node);
         }
         PathElement first = path.getFirst();
-        return node.children().stream()
+        return Stream.concat(node.children().stream(), node.actions().stream().map(SchemaAction::input))
                 .filter(child -> child.name().equals(first.name()))
                 .filter(child ->
                         first.keys().entrySet().stream().allMatch(key -> hasKey(child, key.getKey(), key.getValue())))

@@ -175,6 +175,13 @@ public sealed interface Failure {
         }
     }
 
+    /**
+     * What implements an action has failed. A call is never repeated by itself: it may have done a part of its work.
+     *
+     * @param isUnanswered whether there was no answer at all, so that the action may still go on
+     */
+    record ActionFailed(String message, boolean isUnanswered) implements Failure {}
+
     /** A defect of ours. {@code detail} goes to the log under {@code reference}, never to the caller. */
     record Internal(String reference, Throwable detail) implements Failure {
         public Internal(Throwable detail) {

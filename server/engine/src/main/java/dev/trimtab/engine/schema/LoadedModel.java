@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeConfiguration;
@@ -41,11 +42,14 @@ public final class LoadedModel {
     private LoadedModel(ModelDescription description, ParsedSchema parsed) {
         this.description = description;
         this.schema = parsed.schema();
-        this.warnings = parsed.warnings();
+
         this.treeSchema = UncountedSchema.of(schema);
         var implemented = ImplementedModules.of(description, schema);
         this.modules = implemented.infos();
-        this.root = new SchemaBuilder(parsed, implemented, plainNames(description, modules)).build();
+        var builder = new SchemaBuilder(parsed, implemented, plainNames(description, modules));
+        this.root = builder.build();
+        this.warnings = Stream.concat(parsed.warnings().stream(), builder.warnings().stream())
+                .toList();
     }
 
     private static PlainNames plainNames(ModelDescription description, List<ModuleInfo> implemented) {

@@ -22,6 +22,7 @@ import org.opendaylight.yangtools.yang.model.api.AugmentationSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.AugmentationTarget;
 import org.opendaylight.yangtools.yang.model.api.CaseSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.ChoiceSchemaNode;
+import org.opendaylight.yangtools.yang.model.api.ContainerLike;
 import org.opendaylight.yangtools.yang.model.api.ContainerSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.DataNodeContainer;
 import org.opendaylight.yangtools.yang.model.api.DataSchemaNode;
@@ -30,6 +31,7 @@ import org.opendaylight.yangtools.yang.model.api.LeafListSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.LeafSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.ListSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.MandatoryAware;
+import org.opendaylight.yangtools.yang.model.api.OperationDefinition;
 import org.opendaylight.yangtools.yang.model.api.SchemaContext;
 import org.opendaylight.yangtools.yang.model.api.TypedDataSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.UserOrderedAware;
@@ -43,6 +45,8 @@ final class SchemaBuilder {
     private final SchemaInferenceStack place;
     private final LeafTypes types;
     private final PlainNames plainNames;
+    private final boolean inAction;
+    private final List<String> warnings = new ArrayList<>();
 
     SchemaBuilder(ParsedSchema parsed, ImplementedModules modules, PlainNames plainNames) {
         this.plainNames = plainNames;
@@ -50,6 +54,22 @@ final class SchemaBuilder {
         this.modules = modules;
         this.place = SchemaInferenceStack.of(schema);
         this.types = new LeafTypes(parsed, modules);
+        this.inAction = false;
+    }
+
+    /** A builder for what is in an action at the present place of {@code outer}. */
+    private SchemaBuilder(SchemaBuilder outer) {
+        this.plainNames = outer.plainNames;
+        this.schema = outer.schema;
+        this.modules = outer.modules;
+        this.place = outer.place.copy();
+        this.types = outer.types;
+        this.inAction = true;
+    }
+
+    /** The actions that were left out, one sentence each. */
+    List<String> warnings() {
+        return warnings;
     }
 
     SchemaNode build() {
@@ -95,6 +115,33 @@ final class SchemaBuilder {
             place.exitToDataTree();
         }
         parent.adopt(SchemaChildren.of(children));
+        addActions(parent, container);
+    }
+
+    /** A faulty action is left out, so that the data of a stored model stays usable. */
+    private void addActions(SchemaNode parent, DataNodeContainer container) {
+        List<OperationDefinition> found = ActionStatements.of(container, modules);
+        List<SchemaAction> actions = new ArrayList<>();
+        for (OperationDefinition action : found) {
+            String name = ActionStatements.pathName(action, found, parent, modules, plainNames);
+            try {
+                actions.add(new SchemaAction(
+                        new SchemaBuilder(this).parameters(parent, action, action.getInput(), name),
+                        new SchemaBuilder(this).parameters(parent, action, action.getOutput(), name)));
+            } catch (ModelLoadException e) {
+                warnings.add("action " + parent.path().child(name) + " cannot be called: " + e.getMessage());
+            }
+        }
+        parent.offer(actions);
+    }
+
+    private SchemaNode parameters(
+            SchemaNode parent, OperationDefinition action, ContainerLike parameters, String pathName) {
+        var node = new SchemaNode(ActionStatements.facts(action, parameters, modules), parent, pathName);
+        place.enterSchemaTree(action.getQName());
+        place.enterSchemaTree(parameters.getQName());
+        addChildren(node, parameters);
+        return node;
     }
 
     private void collect(DataNodeContainer container, List<ChoiceStep> choices, List<Found> found) {
@@ -175,10 +222,10 @@ final class SchemaBuilder {
                 node.getQName().getLocalName(),
                 module,
                 kind(node),
-                node.effectiveConfig().orElse(parent.config()),
+                inAction || node.effectiveConfig().orElse(parent.config()),
                 node instanceof ContainerSchemaNode container && container.isPresenceContainer(),
                 node instanceof MandatoryAware aware && aware.isMandatory(),
-                node instanceof UserOrderedAware<?> ordered && ordered.isUserOrdered(),
+                node instanceof UserOrderedAware<?> ordered && (inAction || ordered.isUserOrdered()),
                 keys(node),
                 type,
                 defaults,

@@ -12,6 +12,8 @@ import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
 import org.opendaylight.yangtools.yang.model.api.AnyxmlSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.DataSchemaNode;
+import org.opendaylight.yangtools.yang.model.api.InputSchemaNode;
+import org.opendaylight.yangtools.yang.model.api.OutputSchemaNode;
 
 /**
  * One data node of a model's schema, as paths and JSON see it: choices and cases are looked through.
@@ -54,6 +56,7 @@ public final class SchemaNode {
     private boolean key;
     private int index;
     private List<SchemaNode> annotations = List.of();
+    private List<SchemaAction> actions = List.of();
 
     SchemaNode(SchemaFacts facts, @Nullable SchemaNode parent, String pathName) {
         this.facts = facts;
@@ -98,6 +101,29 @@ public final class SchemaNode {
         canonicalFormsBelow = true;
         own.index = children.size();
         below.index = own.index + 1;
+    }
+
+    /** Part of its construction. */
+    void offer(List<SchemaAction> found) {
+        actions = List.copyOf(found);
+    }
+
+    /** Its actions; of a list those of each entry, and of the root the RPCs. */
+    public List<SchemaAction> actions() {
+        return actions;
+    }
+
+    /** The action of a plain or module-qualified name. */
+    public Optional<SchemaAction> action(String name) {
+        return actions.stream()
+                .filter(action -> action.name().equals(name)
+                        || action.input().qualifiedName.equals(name))
+                .findFirst();
+    }
+
+    /** Whether it is the input or the output of an action. */
+    public boolean isParameters() {
+        return facts.effective() instanceof InputSchemaNode || facts.effective() instanceof OutputSchemaNode;
     }
 
     private boolean passesDefaultsUp() {

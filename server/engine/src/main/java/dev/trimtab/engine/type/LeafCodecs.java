@@ -138,6 +138,10 @@ public final class LeafCodecs {
      * @throws IllegalArgumentException for a leafref that leads to no node, or back to itself
      */
     private LeafType target(LeafrefTypeDefinition leafref, QNameModule leafModule, SchemaInferenceStack place) {
+        if (ParameterLeafrefs.around(place).isPresent()) {
+            SchemaInferenceStack end = place.copy();
+            return typeAt(ParameterLeafrefs.follow(leafref, end), leafModule, end);
+        }
         TypeDefinition<?> type = place.resolveLeafref(leafref);
         if (!dependsOnPlace(type)) {
             return type(type, leafModule, place);
@@ -147,6 +151,10 @@ public final class LeafCodecs {
             target.resolvePathExpression(leading.getPathStatement());
             next = ((TypedDataSchemaNode) target.currentStatement()).getType();
         }
+        return typeAt(type, leafModule, target);
+    }
+
+    private LeafType typeAt(TypeDefinition<?> type, QNameModule leafModule, SchemaInferenceStack target) {
         var at = target.toSchemaNodeIdentifier();
         if (!unionsOnTheWay.add(at)) {
             throw new IllegalArgumentException("the leafref loops back to itself through the union at " + at);

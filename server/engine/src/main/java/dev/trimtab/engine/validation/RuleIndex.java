@@ -138,6 +138,15 @@ final class RuleIndex {
         }
     }
 
+    /** Whether a task can read anything but {@code node} and what is below it. */
+    boolean readsOutside(XSchema node) {
+        return !identifying.isEmpty()
+                || own.values().stream()
+                        .flatMap(List::stream)
+                        .flatMap(task -> task.readings().stream())
+                        .anyMatch(reading -> !reading.place().schema().isWithin(node));
+    }
+
     List<Task> tasksOf(XSchema node) {
         return own.getOrDefault(node, List.of());
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.engine.validation;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -35,7 +37,14 @@ public final class Validator {
     private final Links links;
     private final List<String> warnings;
 
-    private Validator(XSchema schema, RuleIndex index, List<String> warnings) {
+    /** Each has a tree as large as the model, so they are compiled on demand, and few are kept. */
+    private final Cache<SchemaNode, ParameterRules> parameters =
+            CacheBuilder.newBuilder().maximumSize(32).softValues().build();
+
+    private final LoadedModel model;
+
+    private Validator(LoadedModel model, XSchema schema, RuleIndex index, List<String> warnings) {
+        this.model = model;
         this.warnings = warnings;
         this.schema = schema;
         this.index = index;
@@ -51,7 +60,7 @@ public final class Validator {
         XSchema schema = XSchemaBuilder.build(model.root(), model.schema());
         var xpaths = new XPathCompiler(model);
         RuleIndex index = RuleCompiler.compile(schema, model.schema(), xpaths);
-        return new Validator(schema, index, xpaths.warnings());
+        return new Validator(model, schema, index, xpaths.warnings());
     }
 
     /** What the model's expressions probably do not mean as they are read. */
@@ -159,6 +168,15 @@ public final class Validator {
     public List<Instance> implied(NormalizedNode before, NormalizedNode after, List<Instance> edited) {
         return ImpliedChanges.of(
                 index.implied(), new XTree(schema, before).root(), new XTree(schema, after).root(), edited);
+    }
+
+    /**
+     * The constraints of the input or the output of an action.
+     *
+     * @throws ModelLoadException for an expression that cannot be compiled
+     */
+    public ParameterRules parameters(SchemaNode inputOrOutput) {
+        return parameters.asMap().computeIfAbsent(inputOrOutput, node -> new ParameterRules(model, node));
     }
 
     /** The model's references to other targets. */

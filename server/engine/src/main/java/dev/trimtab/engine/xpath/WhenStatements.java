@@ -6,6 +6,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.common.QNameModule;
 import org.opendaylight.yangtools.yang.model.api.AugmentationSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.AugmentationTarget;
@@ -68,6 +69,31 @@ public final class WhenStatements {
             addUses(container.getUses(), child, found);
         }
         return found;
+    }
+
+    /** Those of the augments and uses that brought an action into {@code target}. */
+    static List<When> aroundAction(DataNodeContainer target, QName action) {
+        List<When> found = new ArrayList<>();
+        if (target instanceof AugmentationTarget augmented) {
+            for (AugmentationSchemaNode augment : augmented.getAvailableAugmentations()) {
+                if (augment.findAction(action).isPresent()) {
+                    found.addAll(read(augment, action.getModule(), true));
+                    addUsesOfAction(augment.getUses(), action, found);
+                }
+            }
+        }
+        addUsesOfAction(target.getUses(), action, found);
+        return found;
+    }
+
+    private static void addUsesOfAction(Collection<? extends UsesNode> uses, QName action, List<When> found) {
+        for (UsesNode use : uses) {
+            if (use.getSourceGrouping().getActions().stream()
+                    .anyMatch(one -> one.getQName().getLocalName().equals(action.getLocalName()))) {
+                found.addAll(read(use, action.getModule(), true));
+                addUsesOfAction(use.getSourceGrouping().getUses(), action, found);
+            }
+        }
     }
 
     /** A grouping's nodes take the module of the place that uses it: they are known by their local names. */

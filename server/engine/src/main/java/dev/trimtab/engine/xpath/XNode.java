@@ -10,6 +10,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdent
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
@@ -268,7 +269,7 @@ public final class XNode {
     /** What tells a node from its siblings; not the stored leaf, which yangtools makes anew on each access. */
     private @Nullable Object mark() {
         return switch (schema.kind()) {
-            case LIST -> stored == null ? null : stored.name();
+            case LIST -> stored instanceof MapEntryNode entry ? entry.name() : stored;
             case LEAF_LIST -> value;
             case ROOT, CONTAINER, LEAF, ANYDATA -> null;
         };

@@ -144,7 +144,7 @@ public final class XSchema {
     /** Whether an instance can exist although nothing is stored for it. */
     public boolean canBeImplicit() {
         return switch (kind()) {
-            case CONTAINER -> !node.presence();
+            case CONTAINER -> !node.presence() && !node.isParameters();
             case LEAF, LEAF_LIST -> !defaults.isEmpty();
             case ROOT, LIST, ANYDATA -> false;
         };

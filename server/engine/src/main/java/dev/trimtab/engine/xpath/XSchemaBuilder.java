@@ -3,6 +3,7 @@ package dev.trimtab.engine.xpath;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.model.api.CaseSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.ChoiceSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.DataNodeContainer;
@@ -13,7 +14,10 @@ public final class XSchemaBuilder {
     private final SchemaNode rootNode;
     private final DataNodeContainer rootContainer;
 
-    private XSchemaBuilder(SchemaNode rootNode, DataNodeContainer rootContainer) {
+    private final @Nullable SchemaNode parameters;
+
+    private XSchemaBuilder(SchemaNode rootNode, DataNodeContainer rootContainer, @Nullable SchemaNode parameters) {
+        this.parameters = parameters;
         this.rootNode = rootNode;
         this.rootContainer = rootContainer;
     }
@@ -25,12 +29,18 @@ public final class XSchemaBuilder {
      * @param container the same in yangtools' schema: the effective model context
      */
     public static XSchema build(SchemaNode root, DataNodeContainer container) {
-        return new XSchemaBuilder(root, container).root();
+        return new XSchemaBuilder(root, container, null).root();
+    }
+
+    /** The root of what the expressions of an action's input or output see: configuration, state, and {@code parameters}. */
+    public static XSchema around(SchemaNode parameters, DataNodeContainer container) {
+        return new XSchemaBuilder(parameters.root(), container, parameters).root();
     }
 
     private XSchema root() {
         var root = new XSchema(rootNode, null, List.of(), List.of());
         addChildren(root, rootContainer, List.of(), List.of());
+        addParameters(root, rootContainer);
         return root;
     }
 
@@ -43,7 +53,7 @@ public final class XSchemaBuilder {
                 continue;
             }
             SchemaNode node = parent.node().child(child.getQName());
-            if (node != null && node.config()) {
+            if (node != null && (node.config() || parameters != null)) {
                 addNode(parent, child, new XSchema(node, parent, cases, with(whens, WhenStatements.ofDataNode(child))));
             }
         }
@@ -53,11 +63,19 @@ public final class XSchemaBuilder {
         parent.add(child);
         if (effective instanceof DataNodeContainer container) {
             addChildren(child, container, List.of(), List.of());
+            addParameters(child, container);
+        }
+    }
+
+    private void addParameters(XSchema parent, DataNodeContainer container) {
+        if (parameters != null && parent.node().equals(parameters.parent())) {
+            List<When> whens = WhenStatements.aroundAction(container, parameters.qname());
+            addNode(parent, parameters.effective(), new XSchema(parameters, parent, List.of(), whens));
         }
     }
 
     private void addChoice(XSchema parent, ChoiceSchemaNode choice, List<CaseStep> outer, List<When> whens) {
-        if (!choice.effectiveConfig().orElse(true)) {
+        if (parameters == null && !choice.effectiveConfig().orElse(true)) {
             return;
         }
         List<CaseStep> own = choice.getCases().stream()

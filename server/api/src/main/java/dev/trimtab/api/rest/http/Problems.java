@@ -95,6 +95,10 @@ public final class Problems {
                         .with("transaction", refused.transaction());
                 yield refused.undoneBy() == 0 ? problem : problem.with("undone-by", refused.undoneBy());
             }
+            case Failure.ActionFailed failed ->
+                failed.isUnanswered()
+                        ? Problem.of(504, "outcome-unknown", "The outcome is not known", detail)
+                        : Problem.of(502, "action-failed", "The action has failed", detail);
             case Failure.NoRoom full ->
                 Problem.of(429, "no-room", "There is no room for this", detail)
                         .with("target", full.target().value());

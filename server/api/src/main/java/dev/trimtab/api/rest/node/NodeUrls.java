@@ -12,6 +12,7 @@ import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The kinds of URLs that nodes of targets have. What can be done to a node is the same with each. */
@@ -20,13 +21,22 @@ public enum NodeUrls {
     OF_MODEL {
 
         @Override
-        TargetId target(Context ctx) {
+        public TargetId target(Context ctx) {
             return ModelRequest.target(segments(ctx).get(2));
         }
 
         @Override
         ResourcePath place(Context ctx, LoadedModel model) {
             return resolve(segments(ctx), model);
+        }
+
+        @Override
+        public Optional<Path> action(Context ctx, LoadedModel model) {
+            List<String> segments = segments(ctx);
+            boolean isOwn = segments.size() > SEGMENTS_BEFORE_PATH && areOf(model.id(), segments);
+            return isOwn
+                    ? ResourcePath.action(model, segments.subList(SEGMENTS_BEFORE_PATH, segments.size()))
+                    : Optional.empty();
         }
 
         @Override
@@ -45,7 +55,7 @@ public enum NodeUrls {
     /** The URL of a node with one more segment, {@code /values}. */
     OF_VALUES {
         @Override
-        TargetId target(Context ctx) {
+        public TargetId target(Context ctx) {
             return OF_MODEL.target(ctx);
         }
 
@@ -69,7 +79,7 @@ public enum NodeUrls {
     /** {@code /api/v1/targets/{target}/data?path=}, for clients that know no model. */
     OF_DATA {
         @Override
-        TargetId target(Context ctx) {
+        public TargetId target(Context ctx) {
             return ModelRequest.target(ctx.pathParam("target"));
         }
 
@@ -93,7 +103,7 @@ public enum NodeUrls {
     /** {@code /api/v1/targets/{target}}, for the entry that the target has in the configuration of {@code system}. */
     OF_TARGETS {
         @Override
-        TargetId target(Context ctx) {
+        public TargetId target(Context ctx) {
             return TargetId.SYSTEM;
         }
 
@@ -152,13 +162,18 @@ public enum NodeUrls {
         return Query.of(ctx, all);
     }
 
+    /** The path of the action that the request names; empty if it names none. */
+    public Optional<Path> action(Context ctx, LoadedModel model) {
+        return Optional.empty();
+    }
+
     /** Whether the URL is one of this version of a model. */
     boolean isFor(Context ctx, ModelId model) {
         return true;
     }
 
     /** The target that the request names; whether it exists is not looked at. */
-    abstract TargetId target(Context ctx);
+    public abstract TargetId target(Context ctx);
 
     /**
      * The place that the request names.

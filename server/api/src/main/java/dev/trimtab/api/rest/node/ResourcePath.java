@@ -64,6 +64,21 @@ public record ResourcePath(Path path, SchemaNode node, Resource.Kind kind) {
                 instance.path(), instance.schema(), Resource.kind(instance.schema(), instance.isEntry()));
     }
 
+    /** Reads segments whose last one is the name of an action; empty for all others, also where that name is a key. */
+    static Optional<Path> action(LoadedModel model, List<String> segments) {
+        List<String> above = segments.subList(0, segments.size() - 1);
+        SchemaNode node = model.root();
+        int next = 0;
+        while (node != null && next < above.size()) {
+            node = node.child(above.get(next));
+            next += 1 + (node == null ? 0 : node.keys().size());
+        }
+        return node == null || next > above.size()
+                ? Optional.empty()
+                : node.action(segments.getLast())
+                        .map(action -> of(model, above).path().child(action.name()));
+    }
+
     /** The innermost list entry that the URL names; empty when it names none. */
     public Optional<Path> entry() {
         Path entry = path;

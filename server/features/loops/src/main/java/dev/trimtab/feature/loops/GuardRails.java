@@ -65,6 +65,9 @@ final class GuardRails implements AdmissionCheck {
             return;
         }
         requireNotPaused(loop);
+        if (control.kind() == Control.Kind.CALL) {
+            throw loop.refusal("not-owned", "", "it may not call actions, since no rule bounds what they do");
+        }
         if (!control.author().equals(loop.name())) {
             throw loop.refusal("not-owned", "", "it may not " + control.kind().verb() + " a commit of somebody else");
         }

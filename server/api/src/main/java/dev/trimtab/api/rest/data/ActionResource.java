@@ -1,0 +1,116 @@
+package dev.trimtab.api.rest.data;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.http.ForPrincipal;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.http.TagList;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.apigen.FormSchema;
+import dev.trimtab.core.action.ActionService;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import java.util.Optional;
+import java.util.Set;
+
+/** YANG actions and RPCs: which ones a node has, and POST to the node's URL with the action's name after it. */
+public final class ActionResource {
+    private final ActionService actions;
+    private final ReadService reads;
+    private final Targets targets;
+
+    public ActionResource(Platform services) {
+        this.actions = services.actions();
+        this.reads = services.reads();
+        this.targets = services.targets();
+    }
+
+    /** The actions of the node at {@code path}, with the schemas of their forms. */
+    public void list(Context ctx, Principal principal) {
+        Query query = Query.of(ctx, Set.of("path"));
+        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        Path node = query.text("path") == null ? Path.ROOT : query.path("path");
+        LoadedModel model = reads.read(principal, Action.READ, target).model();
+        ObjectNode answer = Json.object();
+        ArrayNode all = answer.putArray("actions");
+        for (ActionService.Offer offer : actions.offers(principal, target, node)) {
+            ObjectNode json = all.addObject()
+                    .put("name", offer.action().name())
+                    .put("path", offer.path().toString())
+                    .put("may-call", offer.mayCall())
+                    .put("implemented", offer.isImplemented());
+            json.set("input", FormSchema.whole(model, offer.action().input()));
+            json.set("output", FormSchema.whole(model, offer.action().output()));
+        }
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(answer));
+    }
+
+    /** Calls the action at {@code path}, for clients that know no model. The answer always has a body. */
+    public void post(Context ctx, Principal principal) {
+        Path path = Query.of(ctx, Set.of("path")).path("path");
+        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        ctx.result(call(ctx, principal, target, path));
+    }
+
+    /** Answers the requests whose URL names an action, and leaves all others to {@code data}. */
+    public ForPrincipal or(NodeUrls urls, ForPrincipal data) {
+        return (ctx, principal) -> {
+            TargetId target = urls.target(ctx);
+            Optional<LoadedModel> model = targets.findLoaded(target).map(TargetView::model);
+            Optional<Path> action = model.flatMap(loaded -> named(ctx, urls, loaded));
+            if (action.isEmpty() || reads.find(principal, Action.READ, target).isEmpty()) {
+                data.handle(ctx, principal);
+            } else if (ctx.method().equals(HandlerType.POST)) {
+                urls.query(ctx);
+                TagList.requireNoneFails(ctx);
+                byte[] output = call(ctx, principal, target, action.get());
+                SchemaAction schema = SchemaAction.at(model.orElseThrow().root(), action.get())
+                        .orElseThrow();
+                if (schema.output().children().isEmpty()) {
+                    ctx.status(204);
+                } else {
+                    ctx.result(output);
+                }
+            } else {
+                ResourceRoutes.allow(ctx, "POST");
+            }
+        };
+    }
+
+    /** What is wrong with a URL is told later, to those who may see the target. */
+    private static Optional<Path> named(Context ctx, NodeUrls urls, LoadedModel model) {
+        try {
+            return urls.action(ctx, model);
+        } catch (FailureException _) {
+            return Optional.empty();
+        }
+    }
+
+    private byte[] call(Context ctx, Principal principal, TargetId target, Path path) {
+        if (ctx.header("Idempotency-Key") != null) {
+            throw Json.malformed("a call takes no Idempotency-Key: each one is carried out");
+        }
+        Media answer = Media.accepted(ctx);
+        var input = new Value.Json(
+                Json.withoutByteOrderMark(ctx.bodyAsBytes()), Media.ofBody(ctx).strict());
+        byte[] output = actions.call(principal, target, path, input, answer.strict());
+        ctx.contentType(answer.type());
+        return output;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.trimtab.core.action;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
+
+/** Implements an action. Thread-safe. */
+@FunctionalInterface
+public interface ActionHandler {
+    /**
+     * Does the work on a thread of its own, which is interrupted when the time is over.
+     *
+     * @return the members of the output, with plain names; an empty object or null for none
+     * @throws dev.trimtab.engine.failure.FailureException to refuse; the caller is told that failure
+     */
+    @Nullable JsonNode call(ActionCall call);
+}
