@@ -11,6 +11,7 @@ import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.config.AllocateCommand;
 import dev.trimtab.cli.config.ApplyCommand;
+import dev.trimtab.cli.config.CallCommand;
 import dev.trimtab.cli.config.DeleteCommand;
 import dev.trimtab.cli.config.DiffCommand;
 import dev.trimtab.cli.config.EditCommand;
@@ -153,6 +154,7 @@ public final class Main implements Callable<Integer> {
         commands.put("set", () -> new SetCommand(terminal));
         commands.put("delete", () -> new DeleteCommand(terminal));
         commands.put("allocate", () -> new AllocateCommand(terminal));
+        commands.put("call", () -> new CallCommand(terminal));
         commands.put("diff", () -> new DiffCommand(terminal));
         commands.put("apply", () -> new ApplyCommand(terminal));
         commands.put("export", () -> new ExportCommand(terminal));

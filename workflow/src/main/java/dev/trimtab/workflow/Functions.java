@@ -33,6 +33,8 @@ final class Functions {
             Set.of("transaction", "outcome", "target", "path", "places", "condition", "within", "steady-for"),
             "trimtab.approve",
             Set.of("group", "question", "within", "exclude-requester"),
+            "trimtab.call",
+            Set.of("target", "path", "input"),
             "http",
             Set.of("method", "endpoint", "headers", "body", "query", "output"));
 
@@ -68,7 +70,7 @@ final class Functions {
         faults.requireOneOf(with, "output", List.of("content", "raw", "response"));
         faults.requireOneOf(with, "exclude-requester", List.of("true", "false"));
         switch (function) {
-            case "trimtab.get" -> List.of("target", "path").forEach(one -> faults.require(with, one));
+            case "trimtab.get", "trimtab.call" -> List.of("target", "path").forEach(one -> faults.require(with, one));
             case "trimtab.set" ->
                 faults.require(with, "operations").items().stream()
                         .filter(Yaml::isObject)

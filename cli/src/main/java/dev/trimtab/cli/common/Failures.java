@@ -79,7 +79,9 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
                 && !command.getCommandName().equals(LOGIN)) {
             command.getErr().println("log in: trimtab login --user NAME");
         }
-        if (form == Form.table && problem.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+        if (form == Form.table
+                && problem.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
+                && !command.getCommandName().equals("call")) {
             command.getErr().println("see whether it was committed: trimtab transactions --by USER");
         }
         return problem.undecided() ? ExitCode.NO_VERDICT : ExitCode.REFUSED;

@@ -34,7 +34,7 @@ public final class AuditCommand implements Callable<Integer> {
     @Option(
             names = "--action",
             paramLabel = "ACTION",
-            description = "only this: sign-in, read, change, rollback or administer")
+            description = "only this: sign-in, read, change, rollback, administer or call")
     private String action = "";
 
     @Option(

@@ -33,6 +33,11 @@ public final class ModelNode {
         return new ModelNode(null, "", new Source(model));
     }
 
+    /** The input of the action at {@code path}. */
+    public static ModelNode input(Supplier<Schemas> model, ConfigPath path) {
+        return new ModelNode(null, path.text(), new Source(model));
+    }
+
     /** The node that a path from this one leads to. */
     public ModelNode at(ConfigPath path) {
         ModelNode node = this;
@@ -80,10 +85,10 @@ public final class ModelNode {
     /** The schema of a node has those of its leaves and containers, and names its lists only. */
     private JsonNode find() {
         if (parent == null) {
-            return source.fetch("/");
+            return source.fetch(name.isEmpty() ? "/" : name);
         }
         JsonNode member = parent.properties().path(parent.memberName(name));
-        return member.path("x-yang-kind").asText().equals("list")
+        return member.path("x-yang-kind").asText().equals("list") && !member.has("items")
                 ? source.fetch(member.path("x-yang-path").asText())
                 : member;
     }

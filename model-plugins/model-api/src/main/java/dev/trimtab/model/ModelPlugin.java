@@ -84,4 +84,22 @@ public interface ModelPlugin {
     default List<Migration> migrations() {
         return List.of();
     }
+
+    /**
+     * Paths of the YANG actions and RPCs that {@link #call} carries out, without keys, such as {@code /site/restart}.
+     *
+     * @return the same answer at each call; empty for none
+     */
+    default Set<Path> actionPaths() {
+        return Set.of();
+    }
+
+    /**
+     * Carries out an action. The server waits 30 seconds, and never repeats a call.
+     *
+     * @return the members of the output, as a JSON object
+     */
+    default String call(ActionRequest request) throws ActionRefusedException {
+        throw new ActionRefusedException("the plugin does not implement " + request.action());
+    }
 }

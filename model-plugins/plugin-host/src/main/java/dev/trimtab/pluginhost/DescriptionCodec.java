@@ -46,6 +46,8 @@ final class DescriptionCodec {
                                         .toList())
                                 .build())
                         .toList())
+                .addAllActionPaths(
+                        plugin.actionPaths().stream().map(Path::toString).toList())
                 .addAllPickedPaths(
                         plugin.pickedPaths().stream().map(Path::toString).toList())
                 .build();
@@ -93,7 +95,8 @@ final class DescriptionCodec {
                 paths(description.getValidatedPathsList()),
                 paths(description.getPickedPathsList()),
                 List.of(),
-                contexts);
+                contexts,
+                paths(description.getActionPathsList()));
     }
 
     private static Set<Path> paths(List<String> texts) {

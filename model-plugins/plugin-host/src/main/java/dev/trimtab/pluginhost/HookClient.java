@@ -1,5 +1,7 @@
 package dev.trimtab.pluginhost;
 
+import dev.trimtab.model.ActionRefusedException;
+import dev.trimtab.model.ActionRequest;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
@@ -12,6 +14,9 @@ import dev.trimtab.proto.plugin.v1.PickRequest;
 import dev.trimtab.proto.plugin.v1.PickResponse;
 import dev.trimtab.proto.plugin.v1.ValidateRequest;
 import dev.trimtab.proto.plugin.v1.ValidateResponse;
+import dev.trimtab.proto.v1.ActionsGrpc;
+import dev.trimtab.proto.v1.CallActionRequest;
+import dev.trimtab.proto.v1.CallActionResponse;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -86,6 +91,37 @@ public record HookClient(Duration deadline, int answerBytesMax) {
                 .limit(limit)
                 .map(value -> new PickedValue(value.getValue(), value.getText()))
                 .toList();
+    }
+
+    /**
+     * Has an action carried out.
+     *
+     * @return its output as JSON
+     * @throws PluginException as {@link #validate} does; the action may have been carried out
+     */
+    public String call(Channel channel, ActionRequest action) throws ActionRefusedException {
+        var request = CallActionRequest.newBuilder()
+                .setTarget(action.target().value())
+                .setAction(action.action().toString())
+                .setNode(action.node().toString())
+                .setInput(action.input())
+                .setConfig(action.config())
+                .setCaller(action.caller())
+                .build();
+        CallActionResponse response;
+        try {
+            response = ActionsGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(deadline)
+                    .withMaxInboundMessageSize(answerBytesMax)
+                    .callAction(request);
+        } catch (StatusRuntimeException e) {
+            throw PluginException.of("action " + action.action() + " failed", e);
+        }
+        Answers.requireAtMost(answerBytesMax, response.getSerializedSize(), "an action answered with", "bytes");
+        if (response.hasRefusal()) {
+            throw new ActionRefusedException(response.getRefusal());
+        }
+        return response.getOutput();
     }
 
     private <A> A call(Channel channel, String hook, Function<ModelPluginBlockingStub, A> call) {

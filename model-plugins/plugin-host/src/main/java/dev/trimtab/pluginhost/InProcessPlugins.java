@@ -73,6 +73,7 @@ public final class InProcessPlugins implements AutoCloseable {
         Server server = InProcessServerBuilder.forName(name)
                 .addService(new ModelPluginService(plugin))
                 .addService(new MigrationService(plugin))
+                .addService(new ActionsService(plugin))
                 .executor(executor)
                 .build();
         try {

@@ -34,7 +34,8 @@ public final class ModelPluginService extends ModelPluginGrpc.ModelPluginImplBas
                         plugin.validatedPaths(),
                         plugin.pickedPaths(),
                         List.of(),
-                        plugin.contextPaths())));
+                        plugin.contextPaths(),
+                        plugin.actionPaths())));
     }
 
     @Override

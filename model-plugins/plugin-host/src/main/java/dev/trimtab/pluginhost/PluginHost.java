@@ -35,6 +35,7 @@ public final class PluginHost implements AutoCloseable {
                 .executor(executor)
                 .addService(GrpcServers.service(new ModelPluginService(plugin)))
                 .addService(GrpcServers.service(new MigrationService(plugin)))
+                .addService(GrpcServers.service(new ActionsService(plugin)))
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .build();

@@ -21,7 +21,8 @@ import javax.tools.ToolProvider;
  * @param validate body of {@code validate}, which is asked about {@code /watts}
  */
 record LampJar(String yang, String validate) {
-    static final String YANG = "leaf watts { type uint8; } leaf colour { type string; }";
+    static final String YANG = "leaf watts { type uint8; } leaf colour { type string; }"
+            + " rpc blink { input { leaf times { type uint8; default 2; } } output { leaf seen { type string; } } }";
 
     LampJar(String validate) {
         this(YANG, validate);
@@ -55,7 +56,14 @@ record LampJar(String yang, String validate) {
                     public List<PickedValue> pick(TargetId target, Path leaf, String prefix, int limit, String config) {
                         return List.of(new PickedValue("warm", "2700 K"), new PickedValue("cold", config));
                     }
-                    static List<Violation> refused(String message) {
+                    public Set<Path> actionPaths() { return Set.of(Path.parse("/blink")); }
+                  public String call(ActionRequest call) throws ActionRefusedException {
+                    if (call.input().contains(":0")) throw new ActionRefusedException("blink at least once");
+                    if (call.input().contains(":9")) throw new IllegalStateException("the bulb has blown");
+                    String seen = call.caller() + " " + call.target() + " " + call.input() + " " + call.config();
+                    return "{\\"seen\\": \\"" + seen.replace("\\"", "") + "\\"}";
+                  }
+                  static List<Violation> refused(String message) {
                         return List.of(new Violation(Path.parse("/watts"), "budget", null, message, null));
                     }
                 }

@@ -57,6 +57,21 @@ class PluginFolderTest {
     }
 
     @Test
+    void pluginCarriesOutRefusesOrFailsAnRpc() throws IOException {
+        drop("return List.of();");
+        awaitPlugin("connected");
+        addHall();
+        put("40");
+        String blink = "/lamp/v1.0.x/hall/blink";
+
+        assertThat(server.send("POST", blink, "").body().path("seen").asText())
+                .isEqualTo("admin hall {times:2} {watts:40}");
+        assertThat(server.send("POST", blink, "{'times': 0}").body().toString()).contains("409", "blink at least once");
+        assertThat(server.send("POST", blink, "{'times': 9}").body().toString())
+                .contains("action-failed", "the bulb has blown");
+    }
+
+    @Test
     void jarThatIsHalfThereIsNotTakenUntilItIsWhole() throws IOException {
         byte[] bytes = new LampJar("return List.of();").bytes(folder);
         int half = bytes.length / 2;

@@ -66,8 +66,16 @@ class PluginHostTest {
         assertThat(server.send("PUT", "/lamp/v1.0.x/hall/colour", "'warm'").status())
                 .isLessThan(300);
 
+        assertThat(server.send("POST", "/lamp/v1.0.x/hall/blink", "")
+                        .body()
+                        .path("seen")
+                        .asText())
+                .isEqualTo("admin hall {times:2} {colour:warm}");
+
         kill();
+
         awaitPlugin("away");
+        assertThat(server.send("POST", "/lamp/v1.0.x/hall/blink", "").status()).isEqualTo(503);
         Answer write = server.send("PUT", "/lamp/v1.0.x/hall/colour", "'cold'");
         assertThat(write.status()).isEqualTo(503);
         assertThat(write.body().get("detail").asText()).contains("plugin host 127.0.0.1:" + port, "lamp 1.0.0");

@@ -1,10 +1,13 @@
 package dev.trimtab.plugins;
 
+import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.plugin.Plugin;
 import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.ModelReport.PluginStatus;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.ActionRefusedException;
+import dev.trimtab.model.ActionRequest;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Migration;
 import dev.trimtab.model.Migration.Completed;
@@ -178,6 +181,25 @@ final class PluginLink implements Plugin {
     @Override
     public List<PickedValue> pick(TargetId target, Path leaf, String prefix, int limit, String config) {
         return ask(() -> hooks.pick(channel(), target, leaf, prefix, limit, config));
+    }
+
+    @Override
+    public Set<Path> actions() {
+        PluginDescription description = known;
+        return description == null ? Set.of() : description.actionPaths();
+    }
+
+    @Override
+    public String call(ActionRequest request) {
+        try {
+            // The service of actions ends the call at its own time; this deadline only backs that up.
+            return new HookClient(ActionService.TIMEOUT.plus(RETRY), hooks.answerBytesMax()).call(channel(), request);
+        } catch (ActionRefusedException e) {
+            throw new Failure.FailedPrecondition(String.valueOf(e.getMessage())).asException();
+        } catch (PluginException e) {
+            throw new Failure.ActionFailed(name + ", the plugin of model " + id() + ": " + e.getMessage(), false)
+                    .asException();
+        }
     }
 
     private Channel channel() {

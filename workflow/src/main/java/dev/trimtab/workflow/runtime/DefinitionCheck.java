@@ -12,6 +12,7 @@ import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Migration;
@@ -193,7 +194,7 @@ public final class DefinitionCheck implements Plugin {
 
     private static boolean knows(LoadedModel model, Path path) {
         try {
-            return PathResolver.exists(model, path);
+            return SchemaAction.at(model.root(), path).isPresent() || PathResolver.exists(model, path);
         } catch (FailureException _) {
             return false;
         }

@@ -75,6 +75,11 @@ final class DryRun {
         return switch (effect) {
             case Effect.Read read -> Engine.Answer.of(Configurations.read(target(read.target()), read));
             case Effect.Change change -> change(change);
+            case Effect.Call call
+            when call.function().equals(ActionStep.FUNCTION) -> {
+                assumed.add("the action " + ActionStep.of(call) + " succeeds without an output");
+                yield Engine.Answer.of(JsonNodeFactory.instance.objectNode());
+            }
             case Effect.Call call -> call(call);
             case Effect.Condition condition -> {
                 assumed.add("'" + condition.query() + "' holds at " + condition.where());

@@ -121,7 +121,8 @@ final class InstanceExecutor {
                     state.steps().stream().mapToLong(State.Step::transaction).reduce(before, Math::max);
                 default -> parts.transactions().shown();
             };
-            if (effect instanceof Effect.Request) {
+            if (effect instanceof Effect.Request
+                    || (effect instanceof Effect.Call call && call.function().equals(ActionStep.FUNCTION))) {
                 saveAnswer();
             }
         }
@@ -211,6 +212,7 @@ final class InstanceExecutor {
             return switch (pending.effect()) {
                 case Effect.Read read -> engine.answer(state, Engine.Answer.of(read(read)), now());
                 case Effect.Change change -> change(pending, change, false);
+                case Effect.Call call when call.function().equals(ActionStep.FUNCTION) -> action(call);
                 case Effect.Call call -> call(pending, call);
                 case Effect.Outcome outcome -> outcome(outcome);
                 case Effect.Condition condition -> condition(condition);
@@ -283,6 +285,29 @@ final class InstanceExecutor {
                 }
             }
         };
+    }
+
+    /** That the call is begun is stored first, so that nobody makes it again after a crash. */
+    private State action(Effect.Call call) throws ProblemException {
+        ActionStep step = ActionStep.of(call);
+        State idle = Engine.remember(state, ActionStep.memo(false), "");
+        state = idle;
+        step.requireNew(call);
+        State begun = Engine.remember(idle, ActionStep.memo(true), "the action " + step);
+        state = begun;
+        if (!save() || !state.equals(begun)) {
+            return state; // it has grown too large to be kept, or somebody else has changed it
+        }
+        state = idle;
+        try {
+            return engine.answer(idle, Engine.Answer.of(step.call(parts.actions(), workflow.principal())), now());
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.Throttled) {
+                save(); // nothing was done, so it is tried again
+                throw e;
+            }
+            throw new ProblemException(Problems.of(e.failure()));
+        }
     }
 
     private VisibleTarget visible(String target) {

@@ -1,6 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.target.Targets;
@@ -24,7 +25,8 @@ public record WorkflowServices(
         Predicate<TargetId> backends,
         InstantSource clock,
         Library library,
-        CredentialSource logins) {
+        CredentialSource logins,
+        ActionService actions) {
 
     dev.trimtab.core.store.Outcomes outcomes() {
         return new dev.trimtab.core.store.Outcomes(store, targets::backends);

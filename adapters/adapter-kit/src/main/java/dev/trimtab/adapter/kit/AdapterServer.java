@@ -70,6 +70,7 @@ public final class AdapterServer implements AutoCloseable {
                 .permitKeepAliveTime(PROBES_MIN_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .addService(callers.protect(SetTrace.around(GrpcServers.service(service))))
+                .addService(callers.protect(GrpcServers.service(new ActionsService(backend))))
                 .addService(GrpcServers.service(health.getHealthService()))
                 .addService(callers.protect(GrpcServers.service(ProtoReflectionServiceV1.newInstance())))
                 .addService(callers.protect(GrpcServers.service(reflectionOfOldClients())))

@@ -129,6 +129,7 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
                 .setDefersEffects(targets.effectAnalyzer()
                         .filter(EffectAnalyzer::defersEffects)
                         .isPresent())
+                .addAllActionPaths(targets.actionPaths())
                 .setPreview(true);
         return response.addExtension(SetExtension.of(features.build())).build();
     }

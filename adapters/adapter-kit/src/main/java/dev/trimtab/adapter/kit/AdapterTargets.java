@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -135,6 +136,10 @@ final class AdapterTargets {
 
     Optional<EffectAnalyzer> effectAnalyzer() {
         return backend.effectAnalyzer();
+    }
+
+    List<String> actionPaths() {
+        return backend.actions().keySet().stream().map(Path::toString).sorted().toList();
     }
 
     boolean hasInspector() {

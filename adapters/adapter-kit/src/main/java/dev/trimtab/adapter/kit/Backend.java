@@ -126,6 +126,11 @@ public interface Backend extends AutoCloseable {
     /** For a backend with an {@link #inspector}: the next {@link #apply} also rewrites what differs at the systems now. */
     default void prepareCorrection(TargetId target) throws BackendException {}
 
+    /** The YANG actions and RPCs that it implements, by their paths without keys, such as {@code /site/restart}. Always the same answer. */
+    default Map<Path, AdapterAction> actions() {
+        return Map.of();
+    }
+
     /** The target was removed. What the system holds of it stays there, and is not checked, repaired or deleted any more. */
     default void release(TargetId target) {}
 

@@ -33,6 +33,11 @@ public final class EmbeddedAdapter implements AutoCloseable {
         return SetTrace.around(GrpcServers.service(service));
     }
 
+    /** The service for YANG actions, which is served beside gNMI. */
+    public ServerServiceDefinition actions() {
+        return GrpcServers.service(new ActionsService(backend));
+    }
+
     @Override
     public void close() {
         backend.close();

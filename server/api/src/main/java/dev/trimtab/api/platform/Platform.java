@@ -8,6 +8,7 @@ import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.action.ActionService;
+import dev.trimtab.core.action.PluginActions;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changerequest.ChangeRequests;
@@ -57,6 +58,8 @@ public final class Platform {
         reads = new ReadService(targets, base.authorizer(), base.audit());
         actions = new ActionService(
                 reads, base.authorizer(), base.transactions().admission(), base.audit(), ActionService.TIMEOUT);
+        actions.actions().add(new PluginActions(base.plugins(), reads));
+        actions.actions().add((target, action) -> base.backends().action(target.target(), action));
         history = new History(store, targets, base.models(), base.authorizer());
         past = new PastService(store, base.models(), reads);
         picks = new PickService(base.plugins());
@@ -73,7 +76,8 @@ public final class Platform {
                         base.backends()::drives,
                         base.clock(),
                         base.library(),
-                        base.logins()),
+                        base.logins(),
+                        actions),
                 base.models(),
                 base.authorizer());
     }

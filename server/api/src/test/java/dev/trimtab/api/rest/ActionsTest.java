@@ -289,7 +289,7 @@ class ActionsTest {
                 .isEqualTo("(secret)");
         await().untilAsserted(
                         () -> assertThat(rest.get("/api/v1/audit?action=call").text())
-                                .contains("call works:/pump[name=a]/start", "writer", "done", "failed")
+                                .contains("call works /pump[name=a]/start", "writer", "done", "failed")
                                 .doesNotContain("\"pin", "sesame"));
     }
 

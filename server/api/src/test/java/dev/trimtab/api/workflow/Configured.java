@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.api.identity.Account;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.action.ActionService;
+import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -58,6 +60,8 @@ final class Configured implements AutoCloseable {
     private final Library library = new Library();
     private final TransactionService transactions;
 
+    final ActionService actions;
+
     /** Where everybody may do everything. */
     Configured() {
         this(_ -> (_, _, _) -> PolicyDecision.EVERYTHING);
@@ -74,6 +78,7 @@ final class Configured implements AutoCloseable {
                 Clock.systemUTC(),
                 TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT));
         transactions.start();
+        actions = new ActionService(reads(), authorizer, transactions.admission(), Audit.NONE, ActionService.TIMEOUT);
         put(TargetId.SYSTEM, "/system/targets/target[name=acme]", "{\"model\": \"aether\", \"version\": \"2.1.0\"}");
     }
 
@@ -92,7 +97,8 @@ final class Configured implements AutoCloseable {
                         _ -> hasBackends,
                         () -> Instant.now().plus(ahead),
                         library,
-                        CredentialSource.NONE),
+                        CredentialSource.NONE,
+                        actions),
                 models,
                 authorizer);
     }

@@ -107,7 +107,7 @@ public final class ActionService {
             outcome = isHidden ? Outcome.DENIED : Outcome.of(e.failure());
             throw e;
         } finally {
-            audit.record(new AuditEvent(principal, AuditEvent.Action.CALL, "call " + target + ":" + path, outcome));
+            audit.record(new AuditEvent(principal, AuditEvent.Action.CALL, "call " + target + " " + path, outcome));
         }
     }
 
@@ -134,19 +134,19 @@ public final class ActionService {
         }
         JsonNode valid = place.input(input.text().length == 0 ? new Value.Json(NOTHING, false) : input);
         place.rules(action.output()); // An output that cannot be checked is found before anything is done.
-        JsonNode output = calls.run(
-                handler,
-                new ActionCall(principal, place.target().target(), place.node().path(), action, valid));
+        var call =
+                new ActionCall(principal, place.target().target(), place.node().path(), action, valid);
+        JsonNode output = calls.run(handler, call);
         boolean isNone = output == null || output.isNull() || output.isMissingNode();
-        return output(
-                principal, place, isNone ? NOTHING : String.valueOf(output).getBytes(StandardCharsets.UTF_8), strict);
+        return output(call, place, isNone ? NOTHING : String.valueOf(output).getBytes(StandardCharsets.UTF_8), strict);
     }
 
-    private byte[] output(Principal principal, ActionPlace place, byte[] json, boolean strict) {
+    private byte[] output(ActionCall call, ActionPlace place, byte[] json, boolean strict) {
         if (json.length > OUTPUT_BYTES_MAX) {
-            throw faulty(place, "has more than " + OUTPUT_BYTES_MAX + " bytes");
+            throw call.faultyOutput("has more than " + OUTPUT_BYTES_MAX + " bytes");
         }
-        TargetId target = place.target().target();
+        Principal principal = call.principal();
+        TargetId target = call.target();
         SchemaNode schema = place.action().output();
         // The output may refer to what the action has made.
         TargetView now = reads.find(principal, Action.READ, target)
@@ -157,12 +157,7 @@ public final class ActionService {
         try {
             return place.checked(schema, new Value.Json(json, false), now, strict, shown);
         } catch (FailureException e) {
-            throw faulty(place, "does not fit the model: " + e.failure().message());
+            throw call.faultyOutput("does not fit the model: " + e.failure().message());
         }
-    }
-
-    private static FailureException faulty(ActionPlace place, String how) {
-        return new Failure.ActionFailed("action " + place.path() + " was carried out, but its output " + how, false)
-                .asException();
     }
 }

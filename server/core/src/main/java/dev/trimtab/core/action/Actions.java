@@ -1,7 +1,6 @@
 package dev.trimtab.core.action;
 
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import java.util.List;
@@ -36,11 +35,10 @@ public final class Actions {
     }
 
     Optional<ActionHandler> find(TargetSnapshot target, SchemaAction action) {
-        LoadedModel model = target.model();
+
         return registered.entrySet().stream()
-                .filter(one -> one.getKey().model().equals(model.id().name()))
-                .filter(one ->
-                        SchemaAction.at(model.root(), one.getKey().path()).equals(Optional.of(action)))
+                .filter(one -> one.getKey().model().equals(target.model().id().name()))
+                .filter(one -> action.among(List.of(one.getKey().path())).isPresent())
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .or(() -> sources.stream()

@@ -1,6 +1,7 @@
 package dev.trimtab.core.plugin;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.model.ActionRequest;
 import dev.trimtab.model.ChangedNode;
 import dev.trimtab.model.Migration;
 import dev.trimtab.model.Path;
@@ -65,4 +66,18 @@ public interface Plugin {
      * @throws dev.trimtab.engine.failure.FailureException naming the plugin and the hook, when it fails or takes too long
      */
     List<PickedValue> pick(TargetId target, Path leaf, String prefix, int limit, String config);
+
+    /** Schema paths of the actions that {@link #call} carries out; empty for none, or where the plugin was never there. Does not block. */
+    default Set<Path> actions() {
+        return Set.of();
+    }
+
+    /**
+     * Carries out one of its {@link #actions}, and gives the output as JSON.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException when the plugin refuses, fails or is away
+     */
+    default String call(ActionRequest request) {
+        throw new IllegalStateException("the plugin has no action " + request.action());
+    }
 }

@@ -151,6 +151,11 @@ final class BackendController implements Controller {
                                 && running.backend().problem().isEmpty()));
     }
 
+    /** The connection; empty until it runs. */
+    Optional<Backend> backend() {
+        return Optional.ofNullable(previewer).map(Previewer::backend);
+    }
+
     /** Empty until it runs. */
     Optional<DriftWatch> watch() {
         return Optional.ofNullable(watch);

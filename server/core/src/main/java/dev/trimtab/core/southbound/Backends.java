@@ -1,10 +1,12 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.action.ActionHandler;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.southbound.backend.Remark;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -52,6 +54,11 @@ public interface Backends {
      */
     List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait)
             throws InterruptedException;
+
+    /** What carries out an action at the target's adapters. Does not block. */
+    default Optional<ActionHandler> action(TargetId target, SchemaAction action) {
+        return Optional.empty();
+    }
 
     /** What the target's adapters would do for the change of a dry run. Only for somebody who may read all of the target. */
     default List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {

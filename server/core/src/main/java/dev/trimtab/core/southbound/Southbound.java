@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.core.action.ActionHandler;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
@@ -33,6 +34,7 @@ import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -281,6 +283,11 @@ public final class Southbound implements Backends, AutoCloseable {
                         .flatMap(backend -> backend.previewer().stream())
                         .flatMap(previewer -> previewer.of(change, view.model().root(), isUndo).stream()))
                 .toList();
+    }
+
+    @Override
+    public Optional<ActionHandler> action(TargetId target, SchemaAction action) {
+        return AdapterActions.find(backends(target), action);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.trimtab.engine.schema;
 
 import dev.trimtab.model.Path;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -28,6 +29,13 @@ public record SchemaAction(SchemaNode input, SchemaNode output) {
     /** The node that it is on. */
     public SchemaNode node() {
         return Objects.requireNonNull(input.parent());
+    }
+
+    /** The first of some paths that names this action, however it spells the modules. */
+    public Optional<Path> among(Collection<Path> paths) {
+        return paths.stream()
+                .filter(path -> at(input.root(), path).equals(Optional.of(this)))
+                .findFirst();
     }
 
     /** The action at a path from {@code root}, whatever its keys; empty if there is none. */

@@ -20,6 +20,7 @@ final class AdapterInstance implements AutoCloseable {
         this.adapter = new EmbeddedAdapter(code, context);
         this.server = InProcessServerBuilder.forName(address)
                 .addService(adapter.service())
+                .addService(adapter.actions())
                 .executor(executor)
                 .build()
                 .start();

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.gnmi;
 import com.google.protobuf.Timestamp;
 import dev.trimtab.api.trace.Applying;
 import dev.trimtab.codec.SetExtension;
+import dev.trimtab.core.action.ActionCall;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.BackendChange;
@@ -39,6 +40,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,7 @@ final class GnmiBackend implements Backend {
     private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
     private volatile boolean inspects;
+    private volatile Set<Path> actions = Set.of();
     private volatile @Nullable Capabilities capabilities;
 
     /** What the backend said in one session: its modules, or why it does not tell them. */
@@ -283,6 +286,7 @@ final class GnmiBackend implements Backend {
             inspects = SetExtension.features(answer.getExtensionList())
                     .filter(AdapterFeatures::getInspect)
                     .isPresent();
+            actions = GnmiActions.offered(answer);
             return answer.getSupportedModelsList().stream()
                     .map(model -> new Module(model.getName(), model.getVersion()))
                     .toList();
@@ -294,6 +298,16 @@ final class GnmiBackend implements Backend {
     @Override
     public Features features() {
         return features;
+    }
+
+    @Override
+    public Optional<Set<Path>> actions() {
+        return capabilities == null ? Optional.empty() : Optional.of(actions);
+    }
+
+    @Override
+    public String call(Path action, ActionCall call) {
+        return new GnmiActions(connection).call(action, call);
     }
 
     @Override

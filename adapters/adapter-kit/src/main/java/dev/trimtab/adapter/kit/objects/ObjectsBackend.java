@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.AdapterAction;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
@@ -53,6 +54,7 @@ public final class ObjectsBackend implements Backend {
     private static final Logger log = LoggerFactory.getLogger(ObjectsBackend.class);
     private static final Duration DELETION_WAIT = Duration.ofSeconds(5);
 
+    private volatile Map<dev.trimtab.model.Path, AdapterAction> actions = Map.of();
     private final Translation translation;
     private final boolean hasOwnState;
     private final SystemClient client;
@@ -219,6 +221,17 @@ public final class ObjectsBackend implements Backend {
                         recoveries.getOrDefault(target, new TreeMap<>()),
                         before == null ? ledgers.of(target).knownSystems() : before);
         configurations.put(target, configuration.json());
+    }
+
+    /** Sets its YANG actions, before it is handed to the kit. */
+    public ObjectsBackend withActions(Map<dev.trimtab.model.Path, AdapterAction> implemented) {
+        actions = Map.copyOf(implemented);
+        return this;
+    }
+
+    @Override
+    public Map<dev.trimtab.model.Path, AdapterAction> actions() {
+        return actions;
     }
 
     @Override

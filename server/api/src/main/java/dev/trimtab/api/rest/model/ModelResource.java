@@ -13,6 +13,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
@@ -78,7 +79,9 @@ public final class ModelResource {
         Query query = Query.of(ctx, Set.of("path"));
         Path path = query.text("path") == null ? Path.ROOT : query.path("path");
         LoadedModel model = model(ctx);
-        ObjectNode schema = FormSchema.of(model, PathResolver.schemaNode(model, path));
+        ObjectNode schema = SchemaAction.at(model.root(), path)
+                .map(action -> FormSchema.whole(model, action.input()))
+                .orElseGet(() -> FormSchema.of(model, PathResolver.schemaNode(model, path)));
         hints.addTo(schema, model);
         ctx.contentType(Media.JSON.type()).result(Json.bytes(schema));
     }

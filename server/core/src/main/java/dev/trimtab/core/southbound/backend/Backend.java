@@ -1,10 +1,12 @@
 package dev.trimtab.core.southbound.backend;
 
+import dev.trimtab.core.action.ActionCall;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The connection to one target's backend.
@@ -117,6 +119,20 @@ public interface Backend extends AutoCloseable {
     /** Present for an adapter that reads its systems in the terms of the model; known as {@link #features} are. */
     default Optional<Inspection> inspection() {
         return Optional.empty();
+    }
+
+    /** The schema paths of the YANG actions that an adapter implements; empty until the backend has been asked for its {@link #modules}. */
+    default Optional<Set<Path>> actions() {
+        return Optional.of(Set.of());
+    }
+
+    /**
+     * Carries out one of its {@link #actions}, and gives the output as JSON. May be asked from any thread.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException when the adapter refuses, fails or is away
+     */
+    default String call(Path action, ActionCall call) {
+        throw new IllegalStateException("the backend has no action " + action);
     }
 
     /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */
