@@ -4,6 +4,7 @@ import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
+import dev.trimtab.core.action.Actions;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.workflow.runtime.Library;
@@ -32,6 +33,9 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** What says which of its faults need somebody. */
     default List<AlarmSource> alarms() { return List.of(); }
+
+    /** Registers its handlers of YANG actions and RPCs. */
+    default void actions(Actions actions) {}
 
     /** Adds its present values to a scrape. */
     default void metrics(Samples samples) {}

@@ -29,6 +29,8 @@ all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::
         feature.checks().forEach(platform.transactions().admission()::add);
         feature.workflows(platform.library());
 platform.alarmSources().addAll(feature.alarms());
+
+        feature.actions(platform.actions().actions());
     }
 
     /** Starts their controllers, which run until the result is closed. */

@@ -10,6 +10,8 @@ import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.oidc.SignIns;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.action.ActionService;
+import dev.trimtab.core.action.PluginActions;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changerequest.ChangeRequests;
@@ -48,7 +50,9 @@ public final class Platform {
     private final ChangeRequests changeRequests;
     private final Workflows workflows;
     private final List<AlarmSource> alarmSources = new CopyOnWriteArrayList<>();
-private volatile Ownership ownership = Ownership.USERS;
+
+    private final ActionService actions;
+    private volatile Ownership ownership = Ownership.USERS;
     private volatile UnfinishedWork unfinishedWork = UnfinishedWork.NONE;
 
     /** Starts nothing. */
@@ -57,6 +61,10 @@ private volatile Ownership ownership = Ownership.USERS;
         ConfigStore store = base.store();
         Targets targets = base.targets();
         reads = new ReadService(targets, base.authorizer(), base.audit());
+        actions = new ActionService(
+                reads, base.authorizer(), base.transactions().admission(), base.audit(), ActionService.TIMEOUT);
+        actions.actions().add(new PluginActions(base.plugins(), reads));
+        actions.actions().add((target, action) -> base.backends().action(target.target(), action));
         history = new History(store, targets, base.models(), base.authorizer());
         past = new PastService(store, base.models(), reads);
         picks = new PickService(base.plugins());
@@ -73,7 +81,8 @@ private volatile Ownership ownership = Ownership.USERS;
                         base.backends()::drives,
                         base.clock(),
                         base.library(),
-                        base.logins()),
+                        base.logins(),
+                        actions),
                 base.models(),
                 base.authorizer());
     }
@@ -94,6 +103,10 @@ private volatile Ownership ownership = Ownership.USERS;
 
     public ReadService reads() {
         return reads;
+    }
+
+    public ActionService actions() {
+        return actions;
     }
 
     public History history() {

@@ -153,6 +153,11 @@ Optional<List<Remark>> remarks() {
                                 && running.backend().problem().isEmpty()));
     }
 
+    /** The connection; empty until it runs. */
+    Optional<Backend> backend() {
+        return Optional.ofNullable(previewer).map(Previewer::backend);
+    }
+
     /** Empty until it runs. */
     Optional<DriftWatch> watch() {
         return Optional.ofNullable(watch);
