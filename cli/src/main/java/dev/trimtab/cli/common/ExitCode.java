@@ -12,7 +12,7 @@ public final class ExitCode {
     /** Nobody answers, the server could not decide, or what became of a change is not known. */
     public static final int NO_VERDICT = 3;
 
-    /** Only of {@code plan --exit-code}. */
+    /** Of {@code plan --exit-code} with changes, and of {@code status} with alarms. */
     public static final int DIFFERENT = 4;
 
     public static final Map<String, String> MEANINGS = meanings();

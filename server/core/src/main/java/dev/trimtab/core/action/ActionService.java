@@ -1,5 +1,6 @@
 package dev.trimtab.core.action;
 
+import dev.trimtab.core.authz.AlarmRights;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.Control;
@@ -75,13 +76,13 @@ public final class ActionService {
      */
     public List<Offer> offers(Principal principal, TargetId target, Path node) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
-        PolicyDecision caller = authorizer.decide(principal, Action.CALL, target);
+        
         return visible.resolve(node).schema().actions().stream()
                 .map(action -> ActionPlace.of(visible, node.child(action.name())))
                 .map(place -> new Offer(
                         place.action(),
                         place.path(),
-                        caller.allows(place.path()),
+                        mayCall(principal, target, place.path()),
                         actions.find(place.target(), place.action()).isPresent()))
                 .toList();
     }
@@ -103,7 +104,7 @@ public final class ActionService {
             return output;
         } catch (FailureException e) {
             boolean isHidden = e.failure() instanceof Failure.NotFound
-                    && !authorizer.decide(principal, Action.CALL, target).allows(path);
+                    && !mayCall(principal, target, path);
             outcome = isHidden ? Outcome.DENIED : Outcome.of(e.failure());
             throw e;
         } finally {
@@ -111,10 +112,16 @@ public final class ActionService {
         }
     }
 
+    private boolean mayCall(Principal principal, TargetId target, Path path) {
+        return AlarmRights.resourceOf(target, path)
+                .map(new AlarmRights(authorizer, principal)::mayCall)
+                .orElseGet(() -> authorizer.decide(principal, Action.CALL, target).allows(path));
+    }
+
     private ActionPlace allowed(Principal principal, TargetId target, Path path) {
         ActionPlace place = ActionPlace.of(
-                reads.find(principal, Action.READ, target).orElseThrow(() -> Targets.notFound(target)), path);
-        if (!authorizer.decide(principal, Action.CALL, target).allows(place.path())) {
+                reads.toward(principal, target, path).orElseThrow(() -> Targets.notFound(target)), path);
+        if (!mayCall(principal, target, place.path())) {
             throw new Failure.Denied(principal.subject() + " may not call " + place.path() + " of target " + target)
                     .asException();
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.alarm;
 
+import com.google.common.hash.Hashing;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -24,6 +26,11 @@ public record AlarmId(Resource resource, String type, String qualifier) {
     /** As the keys of a list entry. */
     public Map<String, String> keys() {
         return Map.of(RESOURCE, resource.toString(), "alarm-type-id", type, "alarm-type-qualifier", qualifier);
+    }
+
+    /** A short name for it, which is the same on every server. */
+    public String digest() {
+        return Hashing.sha256().hashString(resource + "\n" + type + "\n" + qualifier, StandardCharsets.UTF_8).toString().substring(0, 24);
     }
 
     public TargetId target() { return resource.target(); }

@@ -34,9 +34,8 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
         return mayRead(resource) && authorizer.decide(principal, Action.CALL, resource.target()).allows(place);
     }
 
-    /** The resource of the alarm that a path of {@code system} is at or below; empty for any other path. */
-    public static Optional<Resource> resourceOf(Path path) {
-        return path.elements().size() >= ENTRY_DEPTH && isOnTheWay(path)
+    /** The resource of the alarm that a path is at or below; empty for any other path. */
+    public static Optional<Resource> resourceOf(TargetId target, Path path) { return target.equals(TargetId.SYSTEM) && path.elements().size() >= ENTRY_DEPTH && isOnTheWay(path)
                 ? resource(path.elements().get(ENTRY_DEPTH - 1))
                 : Optional.empty();
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms;
 
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
@@ -32,6 +33,7 @@ import dev.trimtab.model.TargetId;
 record AlarmResource(Platform platform, AlarmList list, Sources sources, Function<String, String> advice) {
     private static final int LISTED_MAX = 1000;
     private static final int BENEATH_MAX = 50;
+private static final int ID_LENGTH = 10;
 
     void list(Context ctx, Principal principal) {
         Query query = Query.of(ctx, Set.of("target", "limit", "shelved"));
@@ -61,6 +63,18 @@ record AlarmResource(Platform platform, AlarmList list, Sources sources, Functio
         SessionResource.answer(ctx, body);
     }
 
+    /** One by its id, without those beneath it. */
+    void get(Context ctx, Principal principal) {
+        Query.of(ctx, Set.of());
+        String id = ctx.pathParam("id");
+        var rights = new AlarmRights(platform.authorizer(), principal);
+        Alarm alarm = list.all().stream()
+                .filter(one -> one.isRaised() && id.length() == ID_LENGTH && one.id().digest().startsWith(id) && rights.mayRead(one.id().resource()))
+                .findFirst()
+                .orElseThrow(() -> new Failure.NotFound("no alarm with this id is raised").asException());
+        SessionResource.answer(ctx, json(new AlarmGroup(alarm, List.of()), rights));
+    }
+
     private static ObjectNode counts(List<AlarmGroup> groups) {
         Map<String, Long> counted = groups.stream().map(AlarmGroup::top).collect(Collectors.groupingBy(
                 alarm -> alarm.shelving() != null ? "shelved" : alarm.isClosed() ? Alarm.CLOSED : alarm.severity().word(),
@@ -75,7 +89,8 @@ record AlarmResource(Platform platform, AlarmList list, Sources sources, Functio
         Alarm alarm = group.top();
         AlarmId id = alarm.id();
         ObjectNode json = Json.object()
-                .put("resource", id.resource().toString())
+                .put("id", id.digest().substring(0, ID_LENGTH))
+.put("resource", id.resource().toString())
                 .put("target", id.target().value())
                 .put("type", id.type())
                 .put("qualifier", id.qualifier())

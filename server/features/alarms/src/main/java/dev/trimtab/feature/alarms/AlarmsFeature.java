@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms;
 
+import dev.trimtab.core.action.Actions;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.feature.alarms.list.Alarm;
@@ -106,10 +107,14 @@ public final class AlarmsFeature implements Feature {
         Running now = running.get();
         var resource = new AlarmResource(platform, now.list(), now.sources(), now::advice);
         api.routes().get("/api/v1/alarms", api.session().known(resource::list));
+api.routes().get("/api/v1/alarms/{id}", api.session().known(resource::get));
     }
 
     @Override
-    public void metrics(Samples samples) {
+public void actions(Actions actions) { new AlarmActions(() -> running.get().list(), routes, platform.authorizer()).addTo(actions); }
+
+@Override
+public void metrics(Samples samples) {
         Running now = running.get();
         samples.gauge("alarms_fresh", "1 if every source of alarms has been checked lately").add(now.sources().unchecked().isEmpty() ? 1 : 0);
         Samples.Family alarms = samples.gauge("alarms", "Raised alarms that are neither closed nor shelved", "target", "type", "severity");

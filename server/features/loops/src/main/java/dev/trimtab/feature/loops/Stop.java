@@ -1,6 +1,7 @@
 package dev.trimtab.feature.loops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.read.Comparison;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetView;

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.core.alarm.AlarmSource;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.POST;
 
@@ -21,11 +22,13 @@ import java.util.Objects;
 public final class RolloutsFeature implements Feature {
     private final Workflows workflows;
     private final Rollouts all;
+private final List<AlarmSource> alarms;
 
     public RolloutsFeature(Platform platform) {
         workflows = platform.workflows();
         all = new Rollouts(workflows, platform.reads(), platform.transactions(), platform.clock());
-        platform.provide(new OpenRollouts(all));
+        alarms = List.of(new ReleaseAlarms(platform.targets()), new RolloutAlarms(workflows, platform.clock()));
+platform.provide(new OpenRollouts(all));
     }
 
     @Override
@@ -35,7 +38,10 @@ public final class RolloutsFeature implements Feature {
     }
 
     @Override
-    public void routes(RestApi api) {
+public List<AlarmSource> alarms() { return alarms; }
+
+@Override
+public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
         var rollouts = new RolloutResource(all);

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import dev.trimtab.core.store.Codec;
 import java.time.Duration;
 import dev.trimtab.engine.failure.Failure;
-import com.google.common.hash.Hashing;
 import java.time.Instant;
 import com.google.common.collect.Iterables;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,7 +17,6 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.alarm.Severity;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import dev.trimtab.core.store.Table;
 /** Keeps the list in the store, one record for each alarm, so that it outlives a leader. */
@@ -41,7 +39,7 @@ final class AlarmRecords {
         for (var some : Iterables.partition(alarms.entrySet(), WRITTEN_AT_ONCE)) {
             List<RecordChange> changes = new ArrayList<>();
             for (var one : some) {
-                String key = key(one.getKey());
+                String key = one.getKey().digest();
                 Optional<Table.Row<Alarm>> row = table.find(key);
                 if (!one.getValue().map(alarm -> row.filter(stored -> stored.holds(alarm)).isPresent()).orElse(row.isEmpty())) {
                     changes.add(table.change(key, row, one.getValue()));
@@ -53,9 +51,7 @@ final class AlarmRecords {
         }
     }
 
-    private static String key(AlarmId id) {
-        return Hashing.sha256().hashString(write(id).toString(), StandardCharsets.UTF_8).toString().substring(0, 24);
-    }
+    
 
     private static JsonNode write(AlarmId id) {
         return JSON.createArrayNode().add(id.resource().toString()).add(id.type()).add(id.qualifier());

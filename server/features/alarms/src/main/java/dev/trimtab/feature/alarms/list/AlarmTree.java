@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.list;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmType;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public record AlarmTree(Targets targets, InstantSource clock) {
         showFresh(false);
     }
 
-    void showFresh(boolean isFresh) { report(List.of(put(LIST.child("is-fresh"), BooleanNode.valueOf(isFresh)))); }
+    void showFresh(boolean isFresh) { report(List.of(put(LIST.child("is-fresh"), JsonNodeFactory.instance.booleanNode(isFresh)))); }
 
     /** One alarm as it was and as it is; null where it is not in the list. */
     record Difference(@Nullable Alarm before, @Nullable Alarm after) {}
@@ -73,7 +74,7 @@ public record AlarmTree(Targets targets, InstantSource clock) {
         }
         report(List.of(
                 put(ALARMS.child("summary"), summary),
-                put(LIST.child("number-of-alarms"), IntNode.valueOf(listed.size())),
+                put(LIST.child("number-of-alarms"), JsonNodeFactory.instance.numberNode(listed.size())),
                 put(LIST.child("last-changed"), TextNode.valueOf(clock.instant().truncatedTo(ChronoUnit.MILLIS).toString()))));
     }
 

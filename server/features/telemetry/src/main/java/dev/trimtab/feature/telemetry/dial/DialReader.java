@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.api.metrics.Prometheus;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.api.metrics.Prometheus;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.admission.AdmissionCheck;

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.api.metrics.Prometheus;
 import io.grpc.Server;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
