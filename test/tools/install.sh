@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -16,6 +16,7 @@ set -uo pipefail
 GNMIC=0.45.0
 OPA=1.17.0        # the newest that conda-forge has; compiles the policy as well: with another version, server/api/src/main/rego/build.sh gives other bytes
 PYGNMI=0.8.15
+AIOSMTPD=1.4.6     # an SMTP server
 BUF=1.75.0
 REDOCLY=2.77.0    # needs Node 20.19 or 22.12
 OPENAPI_GENERATOR=7.27.0   # with it, what its clients are compiled with and need:
@@ -95,6 +96,11 @@ pip_install() {
     mv -fT "$work/python" "$tools/bin/python"
 }
 install_pygnmi() { pip_install pygnmi "pygnmi==$PYGNMI" && runs pygnmi "$tools/bin/python" -c 'import pygnmi.client'; }
+install_aiosmtpd() {
+    pip_install aiosmtpd "aiosmtpd==$AIOSMTPD" || return 1
+    ln -sfn ../venv/bin/aiosmtpd "$tools/bin/aiosmtpd"
+    runs aiosmtpd "$tools/bin/aiosmtpd" --version
+}
 install_schemathesis() {
     pip_install schemathesis "schemathesis==$SCHEMATHESIS" || return 1
     ln -sfn ../venv/bin/schemathesis "$tools/bin/schemathesis"
@@ -328,6 +334,7 @@ version_of() {
         gnmic) echo $GNMIC ;;
         opa) echo $OPA ;;
         pygnmi) echo $PYGNMI ;;
+        aiosmtpd) echo $AIOSMTPD ;;
         buf) echo $BUF ;;
         redocly) echo $REDOCLY ;;
         openapi-generator) echo $OPENAPI_GENERATOR ;;
@@ -362,11 +369,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

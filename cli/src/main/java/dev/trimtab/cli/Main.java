@@ -1,11 +1,11 @@
 package dev.trimtab.cli;
 
 import dev.trimtab.cli.account.AccountsCommand;
-import dev.trimtab.cli.alarm.AlarmsCommand;
-import dev.trimtab.cli.alarm.StatusCommand;
 import dev.trimtab.cli.account.LoginCommand;
 import dev.trimtab.cli.account.PasswordCommand;
 import dev.trimtab.cli.account.PolicyCommand;
+import dev.trimtab.cli.alarm.AlarmsCommand;
+import dev.trimtab.cli.alarm.StatusCommand;
 import dev.trimtab.cli.backup.FindBackupCommand;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.ExitCode;
@@ -153,8 +153,8 @@ public final class Main implements Callable<Integer> {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put(Failures.LOGIN, () -> new LoginCommand(terminal));
         commands.put("status", () -> new StatusCommand(terminal));
-commands.put("alarms", () -> AlarmsCommand.of(terminal));
-commands.put("get", () -> new GetCommand(terminal));
+        commands.put("alarms", () -> AlarmsCommand.of(terminal));
+        commands.put("get", () -> new GetCommand(terminal));
         commands.put("set", () -> new SetCommand(terminal));
         commands.put("delete", () -> new DeleteCommand(terminal));
         commands.put("allocate", () -> new AllocateCommand(terminal));

@@ -1,10 +1,10 @@
 package dev.trimtab.cli.alarm;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import dev.trimtab.cli.text.Plain;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The alarm list for people. */
 final class AlarmText {
@@ -16,12 +16,15 @@ final class AlarmText {
 
     /** How many need somebody, of one severity and those above it. */
     static int count(JsonNode list, String least) {
-        return SEVERITIES.subList(0, SEVERITIES.indexOf(least) + 1).stream().mapToInt(word -> list.path("counts").path(word).asInt()).sum();
+        return SEVERITIES.subList(0, SEVERITIES.indexOf(least) + 1).stream()
+                .mapToInt(word -> list.path("counts").path(word).asInt())
+                .sum();
     }
 
     /** Such as {@code 1 critical, 2 minor, 1 shelved}; empty for none. */
     static String counts(JsonNode list) {
-        return list.path("counts").propertyStream()
+        return list.path("counts")
+                .propertyStream()
                 .filter(count -> count.getValue().asInt() > 0)
                 .map(count -> count.getValue().asInt() + " " + Plain.safe(count.getKey()))
                 .collect(Collectors.joining(", "));
@@ -33,8 +36,13 @@ final class AlarmText {
         for (JsonNode alarm : list.path("alarms")) {
             lines.add("%-9s %s".formatted(Plain.of(alarm.path("severity")), Plain.of(alarm.path("text"))));
             lines.add(INDENT + Plain.of(alarm.path("advice")));
-            lines.add(INDENT + id(alarm) + "  " + Plain.of(alarm.path("type")) + "  " + Plain.of(alarm.path("resource")) + "  since " + Plain.time(alarm.path("raised")) + state(alarm));
-            alarm.path("beneath").valueStream().limit(BENEATH_MAX).forEach(effect -> lines.add(INDENT + "- " + Plain.of(effect.path("text")) + "  (" + id(effect) + ")"));
+            lines.add(INDENT + id(alarm) + "  " + Plain.of(alarm.path("type")) + "  " + Plain.of(alarm.path("resource"))
+                    + "  since " + Plain.time(alarm.path("raised")) + state(alarm));
+            alarm.path("beneath")
+                    .valueStream()
+                    .limit(BENEATH_MAX)
+                    .forEach(effect ->
+                            lines.add(INDENT + "- " + Plain.of(effect.path("text")) + "  (" + id(effect) + ")"));
             if (alarm.path("beneathTotal").asInt() > BENEATH_MAX) {
                 lines.add(INDENT + "- and " + (alarm.path("beneathTotal").asInt() - BENEATH_MAX) + " more");
             }
@@ -46,7 +54,9 @@ final class AlarmText {
         return lines;
     }
 
-    private static String id(JsonNode alarm) { return Plain.of(alarm.path("id")); }
+    private static String id(JsonNode alarm) {
+        return Plain.of(alarm.path("id"));
+    }
 
     private static String state(JsonNode alarm) {
         String by = alarm.has("operator") ? " by " + Plain.of(alarm.path("operator")) : "";

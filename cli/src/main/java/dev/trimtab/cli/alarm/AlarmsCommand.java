@@ -1,25 +1,25 @@
 package dev.trimtab.cli.alarm;
 
-import java.util.concurrent.Callable;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.Seconds;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
+import java.io.IOException;
 import java.net.URL;
+import java.util.List;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import dev.trimtab.client.Json;
-import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
-import dev.trimtab.client.WrongInputException;
-import dev.trimtab.cli.common.ExitCode;
-import dev.trimtab.cli.common.OutputOptions;
-import dev.trimtab.cli.common.ServerOptions;
-import dev.trimtab.cli.common.Terminal;
-import dev.trimtab.cli.common.Seconds;
 
 /** {@code alarms}, and what is done with one. */
 @Command(name = "alarms", description = "Lists the alarms; acknowledges, closes and shelves one.")
@@ -32,7 +32,10 @@ public final class AlarmsCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output;
 
-    @Option(names = {"-t", "--target"}, paramLabel = "NAME", description = "only those of this target")
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "NAME",
+            description = "only those of this target")
     private String target = "";
 
     @Option(names = "--shelved", description = "the shelved ones")
@@ -58,10 +61,19 @@ public final class AlarmsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            JsonNode list = api.send(ApiRequest.get(URL).query("target", target).query("shelved", String.valueOf(shelved)).query("limit", String.valueOf(limit))).body();
+            JsonNode list = api.send(ApiRequest.get(URL)
+                            .query("target", target)
+                            .query("shelved", String.valueOf(shelved))
+                            .query("limit", String.valueOf(limit)))
+                    .body();
             List<String> lines = AlarmText.lines(list);
             String counts = AlarmText.counts(list);
-            output.print(list, () -> lines.isEmpty() ? List.of((shelved ? "no shelved alarms" : "no alarms") + (counts.isEmpty() ? "" : "; " + counts)) : lines);
+            output.print(
+                    list,
+                    () -> lines.isEmpty()
+                            ? List.of((shelved ? "no shelved alarms" : "no alarms")
+                                    + (counts.isEmpty() ? "" : "; " + counts))
+                            : lines);
             return ExitCode.OK;
         }
     }
@@ -90,10 +102,12 @@ public final class AlarmsCommand implements Callable<Integer> {
         @Override
         public Integer call() throws IOException {
             try (ApiClient api = server.connect()) {
-                JsonNode alarm = api.send(ApiRequest.get(URL + "/" + ApiRequest.encode(id))).body();
+                JsonNode alarm = api.send(ApiRequest.get(URL + "/" + ApiRequest.encode(id)))
+                        .body();
                 boolean isShelved = alarm.has("shelf") || alarm.has("shelvedUntil");
                 if (isShelved != action.equals("unshelve")) {
-                    throw new WrongInputException("the alarm " + id + (isShelved ? " is shelved; unshelve it first" : " is not shelved"));
+                    throw new WrongInputException(
+                            "the alarm " + id + (isShelved ? " is shelved; unshelve it first" : " is not shelved"));
                 }
                 api.send(new ApiRequest("POST", alarm.path("url").asText() + "/" + action).body(input()));
                 terminal.out().println("the alarm " + id + " is " + done);
@@ -106,9 +120,13 @@ public final class AlarmsCommand implements Callable<Integer> {
         @Option(names = "--comment", paramLabel = "TEXT", description = "why; up to 1,024 characters")
         private String comment = "";
 
-        Noted(Terminal terminal, String action, String done) { super(terminal, action, done); }
+        Noted(Terminal terminal, String action, String done) {
+            super(terminal, action, done);
+        }
 
-        ObjectNode note() { return Json.object().put("text", comment); }
+        ObjectNode note() {
+            return Json.object().put("text", comment);
+        }
     }
 
     private abstract static class OfState extends Noted {
@@ -120,40 +138,63 @@ public final class AlarmsCommand implements Callable<Integer> {
         }
 
         @Override
-        ObjectNode input() { return note().put("state", state); }
+        ObjectNode input() {
+            return note().put("state", state);
+        }
     }
 
     @Command(name = "ack", description = "Says that you are working on it. It still counts.")
     private static final class Ack extends OfState {
-        Ack(Terminal terminal) { super(terminal, "ack", "acknowledged"); }
+        Ack(Terminal terminal) {
+            super(terminal, "ack", "acknowledged");
+        }
     }
 
-    @Command(name = "close", description = "Says that nothing more is to be done. It counts again if it gets worse or comes back.")
+    @Command(
+            name = "close",
+            description = "Says that nothing more is to be done. It counts again if it gets worse or comes back.")
     private static final class Close extends OfState {
-        Close(Terminal terminal) { super(terminal, "closed", "closed"); }
+        Close(Terminal terminal) {
+            super(terminal, "closed", "closed");
+        }
     }
 
     @Command(name = "reopen", description = "Takes back ack or close.")
     private static final class Reopen extends OfState {
-        Reopen(Terminal terminal) { super(terminal, "none", "open"); }
+        Reopen(Terminal terminal) {
+            super(terminal, "none", "open");
+        }
     }
 
     @Command(name = "shelve", description = "Hides it for a time.")
     private static final class Shelve extends Noted {
-        @Option(names = "--for", required = true, paramLabel = "TIME", converter = Seconds.class, description = "such as 30m or 8h, up to 30 days; rounded up to minutes")
+        @Option(
+                names = "--for",
+                required = true,
+                paramLabel = "TIME",
+                converter = Seconds.class,
+                description = "such as 30m or 8h, up to 30 days; rounded up to minutes")
         private long seconds;
 
-        Shelve(Terminal terminal) { super(terminal, "shelve", "shelved"); }
+        Shelve(Terminal terminal) {
+            super(terminal, "shelve", "shelved");
+        }
 
         @Override
-        ObjectNode input() { return note().put("minutes", Math.ceilDiv(seconds, 60)); }
+        ObjectNode input() {
+            return note().put("minutes", Math.ceilDiv(seconds, 60));
+        }
     }
 
     @Command(name = "unshelve", description = "Brings it back from the shelf.")
     private static final class Unshelve extends OfOne {
-        Unshelve(Terminal terminal) { super(terminal, "unshelve", "unshelved"); }
+        Unshelve(Terminal terminal) {
+            super(terminal, "unshelve", "unshelved");
+        }
 
         @Override
-        ObjectNode input() { return Json.object(); }
+        ObjectNode input() {
+            return Json.object();
+        }
     }
 }

@@ -1,10 +1,10 @@
 package dev.trimtab.app;
 
-import dev.trimtab.feature.alarms.AlarmsFeature;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.southbound.UnrestoredTargets;
+import dev.trimtab.feature.alarms.AlarmsFeature;
 import dev.trimtab.feature.approvals.ApprovalsFeature;
 import dev.trimtab.feature.ci.CiFeature;
 import dev.trimtab.feature.gitops.GitOpsFeature;
@@ -33,6 +33,6 @@ public final class FeatureList {
                 RolloutsFeature::new,
                 platform -> new CiFeature(platform, access),
                 RocFeature::new,
-platform -> new AlarmsFeature(platform, data, access));
+                platform -> new AlarmsFeature(platform, data, access));
     }
 }

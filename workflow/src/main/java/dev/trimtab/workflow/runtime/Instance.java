@@ -1,13 +1,13 @@
 package dev.trimtab.workflow.runtime;
 
-import java.util.Map;
+import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Dialect;
 import dev.trimtab.workflow.State;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +51,11 @@ public record Instance(
 
     /** The node of {@code system} whose rights are those on this instance. */
     public Resource resource() {
-        return Resource.of(TargetId.SYSTEM, Path.parse("/system/workflows")
-                .child(new PathElement("workflow", Map.of("name", workflow, "version", version)))
-                .child("instances"));
+        return Resource.of(
+                TargetId.SYSTEM,
+                Path.parse("/system/workflows")
+                        .child(new PathElement("workflow", Map.of("name", workflow, "version", version)))
+                        .child("instances"));
     }
 
     Instance paused(@Nullable Pause next) {

@@ -1,6 +1,5 @@
 package dev.trimtab.workflow.runtime;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.hash.Hashing;
@@ -42,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,10 +187,14 @@ public final class Workflows implements AutoCloseable {
     }
 
     /** The instances that have not ended, whoever may see them. For metrics and alarms. */
-    public List<Instance> unfinished() { return everyInstance().filter(instance -> instance.ended() == null).toList(); }
+    public List<Instance> unfinished() {
+        return everyInstance().filter(instance -> instance.ended() == null).toList();
+    }
 
     /** The same with those that have ended. */
-    public Stream<Instance> everyInstance() { return instances.all().stream().map(Instances.Kept::instance); }
+    public Stream<Instance> everyInstance() {
+        return instances.all().stream().map(Instances.Kept::instance);
+    }
 
     /** Follows what becomes of the instances that {@code principal} may see. */
     public InstanceNews news(Principal principal) {

@@ -1,11 +1,11 @@
 package dev.trimtab.api.feature;
 
-import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
 import dev.trimtab.core.action.Actions;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.workflow.runtime.Library;
 import java.util.List;
@@ -32,7 +32,9 @@ public interface Feature extends RestExtension, AutoCloseable {
     default void workflows(Library library) {}
 
     /** What says which of its faults need somebody. */
-    default List<AlarmSource> alarms() { return List.of(); }
+    default List<AlarmSource> alarms() {
+        return List.of();
+    }
 
     /** Registers its handlers of YANG actions and RPCs. */
     default void actions(Actions actions) {}

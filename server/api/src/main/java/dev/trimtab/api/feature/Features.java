@@ -17,7 +17,7 @@ public final class Features implements AutoCloseable {
         this.platform = platform;
         try {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
-all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::metrics)::run));
+            all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::metrics)::run));
         } catch (RuntimeException e) {
             parts.close();
             throw e;
@@ -28,7 +28,7 @@ all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::
         all.add(feature);
         feature.checks().forEach(platform.transactions().admission()::add);
         feature.workflows(platform.library());
-platform.alarmSources().addAll(feature.alarms());
+        platform.alarmSources().addAll(feature.alarms());
 
         feature.actions(platform.actions().actions());
     }

@@ -62,8 +62,7 @@ public final class Prometheus implements AutoCloseable {
         return series(source, "query_range", form, "matrix");
     }
 
-    private JsonNode series(@Nullable Server source, String resource, String form, String type)
-            throws QueryException {
+    private JsonNode series(@Nullable Server source, String resource, String form, String type) throws QueryException {
         if (source == null) {
             throw new QueryException(false, "no Prometheus is configured", null);
         }

@@ -1,8 +1,5 @@
 package dev.trimtab.api.platform;
 
-import dev.trimtab.core.alarm.AlarmSource;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.List;
 import dev.trimtab.api.audit.AuditLog;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.identity.Identities;
@@ -12,6 +9,7 @@ import dev.trimtab.api.oidc.SignIns;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.action.PluginActions;
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changerequest.ChangeRequests;
@@ -34,8 +32,10 @@ import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** The services of a leader, without its features. Thread-safe. */
@@ -142,9 +142,11 @@ public final class Platform {
     }
 
     /** Those of all features, once all are made. */
-public List<AlarmSource> alarmSources() { return alarmSources; }
+    public List<AlarmSource> alarmSources() {
+        return alarmSources;
+    }
 
-public UnfinishedWork unfinishedWork() {
+    public UnfinishedWork unfinishedWork() {
         return unfinishedWork;
     }
 

@@ -1,6 +1,5 @@
 package dev.trimtab.core.action;
 
-import dev.trimtab.core.authz.AlarmRights;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.Control;
@@ -8,6 +7,7 @@ import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -76,7 +76,7 @@ public final class ActionService {
      */
     public List<Offer> offers(Principal principal, TargetId target, Path node) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
-        
+
         return visible.resolve(node).schema().actions().stream()
                 .map(action -> ActionPlace.of(visible, node.child(action.name())))
                 .map(place -> new Offer(
@@ -103,8 +103,7 @@ public final class ActionService {
             outcome = Outcome.DONE;
             return output;
         } catch (FailureException e) {
-            boolean isHidden = e.failure() instanceof Failure.NotFound
-                    && !mayCall(principal, target, path);
+            boolean isHidden = e.failure() instanceof Failure.NotFound && !mayCall(principal, target, path);
             outcome = isHidden ? Outcome.DENIED : Outcome.of(e.failure());
             throw e;
         } finally {
@@ -115,12 +114,13 @@ public final class ActionService {
     private boolean mayCall(Principal principal, TargetId target, Path path) {
         return AlarmRights.resourceOf(target, path)
                 .map(new AlarmRights(authorizer, principal)::mayCall)
-                .orElseGet(() -> authorizer.decide(principal, Action.CALL, target).allows(path));
+                .orElseGet(
+                        () -> authorizer.decide(principal, Action.CALL, target).allows(path));
     }
 
     private ActionPlace allowed(Principal principal, TargetId target, Path path) {
-        ActionPlace place = ActionPlace.of(
-                reads.toward(principal, target, path).orElseThrow(() -> Targets.notFound(target)), path);
+        ActionPlace place =
+                ActionPlace.of(reads.toward(principal, target, path).orElseThrow(() -> Targets.notFound(target)), path);
         if (!mayCall(principal, target, place.path())) {
             throw new Failure.Denied(principal.subject() + " may not call " + place.path() + " of target " + target)
                     .asException();

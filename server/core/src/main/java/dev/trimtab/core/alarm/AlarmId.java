@@ -1,10 +1,11 @@
 package dev.trimtab.core.alarm;
 
 import com.google.common.hash.Hashing;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
 /** The key of an alarm. Source: RFC 8632, section 3.4. */
 public record AlarmId(Resource resource, String type, String qualifier) {
     public static final String RESOURCE = "resource";
@@ -30,11 +31,18 @@ public record AlarmId(Resource resource, String type, String qualifier) {
 
     /** A short name for it, which is the same on every server. */
     public String digest() {
-        return Hashing.sha256().hashString(resource + "\n" + type + "\n" + qualifier, StandardCharsets.UTF_8).toString().substring(0, 24);
+        return Hashing.sha256()
+                .hashString(resource + "\n" + type + "\n" + qualifier, StandardCharsets.UTF_8)
+                .toString()
+                .substring(0, 24);
     }
 
-    public TargetId target() { return resource.target(); }
+    public TargetId target() {
+        return resource.target();
+    }
 
     @Override
-    public String toString() { return type + " " + resource + (qualifier.isEmpty() ? "" : " " + qualifier); }
+    public String toString() {
+        return type + " " + resource + (qualifier.isEmpty() ? "" : " " + qualifier);
+    }
 }

@@ -10,19 +10,24 @@ public record AlarmType(String name, String advice) {
 
     /** Of a target as a whole; the qualifier is the backend's name, or that of a system behind it. */
     public static final AlarmType BACKEND_UNREACHABLE = new AlarmType(
-            "backend-unreachable", "Check that the backend runs, and its address and credentials. Changes wait for it.");
+            "backend-unreachable",
+            "Check that the backend runs, and its address and credentials. Changes wait for it.");
     /** As {@link #BACKEND_UNREACHABLE}. */
-    public static final AlarmType BACKEND_REFUSED = new AlarmType(
-            "backend-refused", "Correct or undo the change that it refuses, or its login.");
+    public static final AlarmType BACKEND_REFUSED =
+            new AlarmType("backend-refused", "Correct or undo the change that it refuses, or its login.");
     /** Of the instances of a workflow; the qualifier is the instance's id. */
-    public static final AlarmType WORKFLOW_FAILED = new AlarmType(
-            "workflow-failed", "Retry or skip the step, or cancel the instance.");
+    public static final AlarmType WORKFLOW_FAILED =
+            new AlarmType("workflow-failed", "Retry or skip the step, or cancel the instance.");
     /** Of the server; the qualifier is the controller's name, and after a blank its subject. */
-    public static final AlarmType CONTROLLER_FAILING = new AlarmType(
-            "controller-failing", "The server's log has the cause. The work is retried.");
+    public static final AlarmType CONTROLLER_FAILING =
+            new AlarmType("controller-failing", "The server's log has the cause. The work is retried.");
 
     /** Its only alarm of a resource. */
-    public AlarmId at(Resource resource) { return at(resource, ""); }
+    public AlarmId at(Resource resource) {
+        return at(resource, "");
+    }
 
-    public AlarmId at(Resource resource, String qualifier) { return new AlarmId(resource, name, qualifier); }
+    public AlarmId at(Resource resource, String qualifier) {
+        return new AlarmId(resource, name, qualifier);
+    }
 }

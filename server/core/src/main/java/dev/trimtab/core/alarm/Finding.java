@@ -2,6 +2,7 @@ package dev.trimtab.core.alarm;
 
 import java.time.Duration;
 import java.util.Set;
+
 /**
  * A fault that a source sees now.
  *
@@ -12,7 +13,13 @@ import java.util.Set;
  * @param causesAllBelow whether all alarms at and below its resource are such effects too
  */
 public record Finding(
-        AlarmId id, Severity severity, String text, String link, Duration delay, Set<AlarmId> effects, boolean causesAllBelow) {
+        AlarmId id,
+        Severity severity,
+        String text,
+        String link,
+        Duration delay,
+        Set<AlarmId> effects,
+        boolean causesAllBelow) {
     private static final int TEXT_MAX = 1024;
 
     public Finding {
@@ -24,13 +31,21 @@ public record Finding(
         this(id, severity, text, "", Duration.ZERO, Set.of(), false);
     }
 
-    public Finding mendedAt(String page) { return new Finding(id, severity, text, page, delay, effects, causesAllBelow); }
+    public Finding mendedAt(String page) {
+        return new Finding(id, severity, text, page, delay, effects, causesAllBelow);
+    }
 
-    public Finding after(Duration time) { return new Finding(id, severity, text, link, time, effects, causesAllBelow); }
+    public Finding after(Duration time) {
+        return new Finding(id, severity, text, link, time, effects, causesAllBelow);
+    }
 
-    public Finding causing(Set<AlarmId> others) { return new Finding(id, severity, text, link, delay, others, causesAllBelow); }
+    public Finding causing(Set<AlarmId> others) {
+        return new Finding(id, severity, text, link, delay, others, causesAllBelow);
+    }
 
-    public Finding causingAllBelow() { return new Finding(id, severity, text, link, delay, effects, true); }
+    public Finding causingAllBelow() {
+        return new Finding(id, severity, text, link, delay, effects, true);
+    }
 
     /** Other systems say anything; a string of YANG has no control characters, and a subject of a mail no line breaks. */
     public static String printable(String text, int max) {

@@ -1,6 +1,7 @@
 package dev.trimtab.core.alarm;
 
 import java.util.function.Predicate;
+
 /** What a source finds in one check. Each of its alarms that it neither raises nor keeps is cleared. */
 public interface Findings {
     void raise(Finding finding);

@@ -2,6 +2,7 @@ package dev.trimtab.core.alarm;
 
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+
 /**
  * What an alarm is about: a node of a target. Rights on the node are rights on its alarms.
  *
@@ -11,9 +12,13 @@ public record Resource(TargetId target, String place) {
     /** The server as a whole. */
     public static final Resource SERVER = of(TargetId.SYSTEM);
 
-    public static Resource of(TargetId target) { return new Resource(target, "/"); }
+    public static Resource of(TargetId target) {
+        return new Resource(target, "/");
+    }
 
-    public static Resource of(TargetId target, Path path) { return new Resource(target, path.toString()); }
+    public static Resource of(TargetId target, Path path) {
+        return new Resource(target, path.toString());
+    }
 
     /**
      * Reads {@code TARGET:PATH}.
@@ -28,7 +33,9 @@ public record Resource(TargetId target, String place) {
         return of(new TargetId(text.substring(0, colon)), Path.parse(text.substring(colon + 1)));
     }
 
-    public Path path() { return Path.parse(place); }
+    public Path path() {
+        return Path.parse(place);
+    }
 
     /** Whether the other one is this node or below it. */
     public boolean contains(Resource other) {
@@ -37,5 +44,7 @@ public record Resource(TargetId target, String place) {
     }
 
     @Override
-    public String toString() { return target + ":" + place; }
+    public String toString() {
+        return target + ":" + place;
+    }
 }

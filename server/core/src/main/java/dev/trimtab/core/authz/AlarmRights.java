@@ -1,22 +1,27 @@
 package dev.trimtab.core.authz;
 
 import dev.trimtab.core.alarm.AlarmId;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.authz.PolicyDecision.Access;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.core.authz.PolicyDecision.Access;
+
 /** The rights on an entry of the alarm list are those on its resource, whatever a role says about the list. See ADR 103. */
 public record AlarmRights(Authorizer authorizer, Principal principal) {
     /** {@code /system/alarms/LIST/ENTRY}. */
     private static final int ENTRY_DEPTH = 4;
+
     private static final List<Set<String>> WAY = List.of(
-            Set.of("system"), Set.of("alarms"), Set.of("alarm-list", "shelved-alarms"), Set.of("alarm", "shelved-alarm"));
+            Set.of("system"),
+            Set.of("alarms"),
+            Set.of("alarm-list", "shelved-alarms"),
+            Set.of("alarm", "shelved-alarm"));
 
     /** Whether its alarms are visible. Many may see the way to their own entry of {@code system}, which is not enough. */
     public boolean mayRead(Resource resource) {
@@ -30,12 +35,15 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
 
     /** Whether its alarms may be acknowledged, closed and shelved. */
     public boolean mayCall(Resource resource) {
-        Path place = resource.target().equals(TargetId.SYSTEM) ? Path.parse("/system/alarms/alarm-list") : resource.path();
-        return mayRead(resource) && authorizer.decide(principal, Action.CALL, resource.target()).allows(place);
+        Path place =
+                resource.target().equals(TargetId.SYSTEM) ? Path.parse("/system/alarms/alarm-list") : resource.path();
+        return mayRead(resource)
+                && authorizer.decide(principal, Action.CALL, resource.target()).allows(place);
     }
 
     /** The resource of the alarm that a path is at or below; empty for any other path. */
-    public static Optional<Resource> resourceOf(TargetId target, Path path) { return target.equals(TargetId.SYSTEM) && path.elements().size() >= ENTRY_DEPTH && isOnTheWay(path)
+    public static Optional<Resource> resourceOf(TargetId target, Path path) {
+        return target.equals(TargetId.SYSTEM) && path.elements().size() >= ENTRY_DEPTH && isOnTheWay(path)
                 ? resource(path.elements().get(ENTRY_DEPTH - 1))
                 : Optional.empty();
     }
@@ -63,7 +71,9 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
     }
 
     /** What is seen of {@code system}, given what the roles show of it. */
-    Visibility beside(Visibility byRoles) { return new Seen(this, byRoles); }
+    Visibility beside(Visibility byRoles) {
+        return new Seen(this, byRoles);
+    }
 
     private static final class Seen implements Visibility {
         private final AlarmRights rights;
@@ -87,7 +97,8 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
             }
             String resource = elements.get(ENTRY_DEPTH - 1).keys().getOrDefault(AlarmId.RESOURCE, PathElement.ANY);
             return resource.equals(PathElement.ANY)
-                    || (isReadable(resource) && (elements.size() == ENTRY_DEPTH || isReadable(elements.get(ENTRY_DEPTH))));
+                    || (isReadable(resource)
+                            && (elements.size() == ENTRY_DEPTH || isReadable(elements.get(ENTRY_DEPTH))));
         }
 
         private static boolean isFreshness(Path path) {
@@ -103,16 +114,21 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
             Map.Entry<String, Boolean> known = last;
             if (!known.getKey().equals(resource)) {
                 var entry = new PathElement("alarm", Map.of(AlarmId.RESOURCE, resource));
-                known = Map.entry(resource, resource(entry).filter(rights::mayRead).isPresent());
+                known = Map.entry(
+                        resource, resource(entry).filter(rights::mayRead).isPresent());
                 last = known;
             }
             return known.getValue();
         }
 
         @Override
-        public boolean seesAllOf(Path path) { return !isOnTheWay(path) && byRoles.seesAllOf(path); }
+        public boolean seesAllOf(Path path) {
+            return !isOnTheWay(path) && byRoles.seesAllOf(path);
+        }
 
         @Override
-        public boolean reveals(Path leaf) { return byRoles.reveals(leaf); }
+        public boolean reveals(Path leaf) {
+            return byRoles.reveals(leaf);
+        }
     }
 }

@@ -107,7 +107,10 @@ public final class ChangeRequests {
 
     /** Those that wait for a reviewer, whoever may see them. For notifications. */
     public List<ChangeRequest> waiting() {
-        return requests.all().stream().filter(one -> one.status() == Status.WAITING).map(Stored::request).toList();
+        return requests.all().stream()
+                .filter(one -> one.status() == Status.WAITING)
+                .map(Stored::request)
+                .toList();
     }
 
     /** Those of one author that wait for a reviewer's commit, and that a principal sees; the oldest first. */

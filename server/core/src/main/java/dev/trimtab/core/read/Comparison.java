@@ -1,13 +1,17 @@
 package dev.trimtab.core.read;
 
-import java.math.BigDecimal;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.engine.schema.SchemaNode;
+import java.math.BigDecimal;
 import java.util.stream.Stream;
+
 /** A condition on the value of a leaf, as the model {@code system} writes it: one of four leaves has the operand. */
 public record Comparison(Kind kind, String operand) {
     public enum Kind {
-        ABOVE("above", "is above"), BELOW("below", "is below"), EQUALS("equals", "is"), DIFFERS("differs-from", "is not");
+        ABOVE("above", "is above"),
+        BELOW("below", "is below"),
+        EQUALS("equals", "is"),
+        DIFFERS("differs-from", "is not");
 
         private final String leaf;
         private final String words;
@@ -20,14 +24,21 @@ public record Comparison(Kind kind, String operand) {
 
     /** From a list entry that has one of the leaves. */
     public static Comparison parse(JsonNode entry) {
-        Kind kind = Stream.of(Kind.values()).filter(one -> entry.has(one.leaf)).findFirst().orElseThrow();
+        Kind kind = Stream.of(Kind.values())
+                .filter(one -> entry.has(one.leaf))
+                .findFirst()
+                .orElseThrow();
         return new Comparison(kind, entry.path(kind.leaf).asText());
     }
 
-    public boolean needsNumbers() { return kind == Kind.ABOVE || kind == Kind.BELOW; }
+    public boolean needsNumbers() {
+        return kind == Kind.ABOVE || kind == Kind.BELOW;
+    }
 
     /** Whether values of this leaf can be compared with the operand. */
-    public boolean fits(SchemaNode leaf) { return needsNumbers() ? LeafPattern.isNumber(leaf) : leaf.type().takes(operand); }
+    public boolean fits(SchemaNode leaf) {
+        return needsNumbers() ? LeafPattern.isNumber(leaf) : leaf.type().takes(operand);
+    }
 
     /** For a canonical value of a leaf that {@link #fits}. */
     public boolean holds(SchemaNode leaf, String value) {
@@ -40,5 +51,7 @@ public record Comparison(Kind kind, String operand) {
     }
 
     @Override
-    public String toString() { return kind.words + " " + operand; }
+    public String toString() {
+        return kind.words + " " + operand;
+    }
 }

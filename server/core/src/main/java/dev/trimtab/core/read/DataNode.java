@@ -1,16 +1,17 @@
 package dev.trimtab.core.read;
 
-import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.schema.Content;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.core.target.TargetView;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+
 /**
  * Reads a tree by the names of its nodes, without their modules and without defaults. For the server's own background work: it knows no
  * rights, and copies nothing.
@@ -25,11 +26,15 @@ public record DataNode(@Nullable NormalizedNode node) {
         return new DataNode(view.read(YangInstanceIdentifier.of(), content).orElse(null));
     }
 
-    public boolean exists() { return node != null; }
+    public boolean exists() {
+        return node != null;
+    }
 
     /** Whether both are the same object. Trees share what a change has not touched. */
     @SuppressWarnings("ReferenceEquality")
-    public boolean isSame(DataNode other) { return node == other.node; }
+    public boolean isSame(DataNode other) {
+        return node == other.node;
+    }
 
     /** The node at the end of a way through containers. */
     public DataNode at(String... names) {

@@ -1,10 +1,10 @@
 package dev.trimtab.core.read;
 
-import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -92,9 +92,10 @@ public final class ReadService {
 
     /** As {@link #find}, for work on one node. Somebody who sees nothing else of {@code system} still reaches their alarms. */
     public Optional<VisibleTarget> toward(Principal principal, TargetId target, Path node) {
-        return find(principal, Action.READ, target).or(() -> AlarmRights.resourceOf(target, node)
-                .filter(new AlarmRights(authorizer, principal)::mayRead)
-                .map(_ -> seen(principal, PolicyDecision.NOTHING, targets.require(target))));
+        return find(principal, Action.READ, target)
+                .or(() -> AlarmRights.resourceOf(target, node)
+                        .filter(new AlarmRights(authorizer, principal)::mayRead)
+                        .map(_ -> seen(principal, PolicyDecision.NOTHING, targets.require(target))));
     }
 
     private VisibleTarget seen(Principal principal, PolicyDecision decision, TargetView view) {

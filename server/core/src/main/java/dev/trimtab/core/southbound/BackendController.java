@@ -107,9 +107,11 @@ final class BackendController implements Controller {
         return report.isConnected();
     }
 
-    Optional<List<Remark>> notInEffect() { return accounting.notInEffect(); }
+    Optional<List<Remark>> notInEffect() {
+        return accounting.notInEffect();
+    }
 
-Optional<List<Remark>> remarks() {
+    Optional<List<Remark>> remarks() {
         return accounting.all();
     }
 

@@ -43,10 +43,14 @@ public interface Backends {
     default void imported(TargetId target) {}
 
     /** What the target's adapters say is not sent as it is written; empty for devices, and until an adapter has answered. */
-    default Optional<List<Remark>> remarks(TargetId target) { return Optional.empty(); }
+    default Optional<List<Remark>> remarks(TargetId target) {
+        return Optional.empty();
+    }
 
     /** Those of them that should have an effect. No adapter is asked now. */
-    default Optional<List<Remark>> notInEffect(TargetId target) { return Optional.empty(); }
+    default Optional<List<Remark>> notInEffect(TargetId target) {
+        return Optional.empty();
+    }
 
     /**
      * The result of a transaction at each target that has a backend, once all have one, or what there is after {@code wait}.

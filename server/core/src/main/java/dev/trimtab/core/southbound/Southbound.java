@@ -1,6 +1,5 @@
 package dev.trimtab.core.southbound;
 
-import java.util.function.Function;
 import dev.trimtab.core.action.ActionHandler;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.controller.Controller;
@@ -51,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -256,13 +256,18 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public Optional<List<Remark>> remarks(TargetId target) { return remarks(target, BackendController::remarks); }
+    public Optional<List<Remark>> remarks(TargetId target) {
+        return remarks(target, BackendController::remarks);
+    }
 
     @Override
-    public Optional<List<Remark>> notInEffect(TargetId target) { return remarks(target, BackendController::notInEffect); }
+    public Optional<List<Remark>> notInEffect(TargetId target) {
+        return remarks(target, BackendController::notInEffect);
+    }
 
     private Optional<List<Remark>> remarks(TargetId target, Function<BackendController, Optional<List<Remark>>> which) {
-        return backends(target).stream().flatMap(backend -> which.apply(backend).stream())
+        return backends(target).stream()
+                .flatMap(backend -> which.apply(backend).stream())
                 .reduce((some, more) ->
                         Stream.concat(some.stream(), more.stream()).distinct().toList());
     }

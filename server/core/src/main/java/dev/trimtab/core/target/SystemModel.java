@@ -23,7 +23,7 @@ public final class SystemModel {
                 new YangResources(SystemModel.class.getClassLoader())
                         .implemented("yang/system/1.0.0", "trimtab-system")
                         .imported("yang/system/1.0.0", "trimtab-alarms")
-.imported("yang/system/1.0.0", "trimtab-git")
+                        .imported("yang/system/1.0.0", "trimtab-git")
                         .imported("yang/system/1.0.0", "trimtab-approval")
                         .imported("yang/system/1.0.0", "trimtab-guides")
                         .imported("yang/system/1.0.0", "trimtab-telemetry")

@@ -74,7 +74,8 @@ public final class ActionResource {
             TargetId target = urls.target(ctx);
             Optional<LoadedModel> model = targets.findLoaded(target).map(TargetView::model);
             Optional<Path> action = model.flatMap(loaded -> named(ctx, urls, loaded));
-            if (action.isEmpty() || reads.toward(principal, target, action.get()).isEmpty()) {
+            if (action.isEmpty()
+                    || reads.toward(principal, target, action.get()).isEmpty()) {
                 data.handle(ctx, principal);
             } else if (ctx.method().equals(HandlerType.POST)) {
                 urls.query(ctx);

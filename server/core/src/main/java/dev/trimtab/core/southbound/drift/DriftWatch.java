@@ -1,6 +1,5 @@
 package dev.trimtab.core.southbound.drift;
 
-import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.controller.Controller;
@@ -11,6 +10,7 @@ import dev.trimtab.core.southbound.diff.DeviceReads;
 import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.reconcile.Backlog;
 import dev.trimtab.core.southbound.reconcile.Reconciler;
+import dev.trimtab.core.southbound.state.StateReport;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;

@@ -25,9 +25,9 @@ import java.util.TreeMap;
  */
 public final class StateReport {
     /** Begins the error of a backend that has no way to be read. */
-public static final String CANNOT_BE_READ = "the backend does not tell what it has: ";
+    public static final String CANNOT_BE_READ = "the backend does not tell what it has: ";
 
-private static final int ERROR_MAX = 1024;
+    private static final int ERROR_MAX = 1024;
     private static final int DIFFERENCES_MAX = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -1,24 +1,25 @@
 package dev.trimtab.feature.alarms;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.action.ActionCall;
 import dev.trimtab.core.action.ActionHandler;
 import dev.trimtab.core.action.Actions;
-import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.feature.alarms.list.AlarmList;
 import dev.trimtab.core.authz.AlarmRights;
-import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.core.authz.Authorizer;
-import java.util.function.BiFunction;
-import java.time.Duration;
-import dev.trimtab.engine.failure.Failure;
-import java.time.Instant;
-import dev.trimtab.api.rest.http.Json;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import dev.trimtab.feature.alarms.route.Routes;
-import java.util.function.Supplier;
 import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.feature.alarms.list.AlarmList;
+import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.feature.alarms.route.Routes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
 /** What people do with alarms and routes. Their rights are checked before a handler is called. */
 record AlarmActions(Supplier<AlarmList> list, Routes routes, Authorizer authorizer) {
     void addTo(Actions actions) {
@@ -28,27 +29,41 @@ record AlarmActions(Supplier<AlarmList> list, Routes routes, Authorizer authoriz
                         "alarm-list/purge-alarms", this::purge,
                         "shelved-alarms/shelved-alarm/unshelve", this::unshelve,
                         "route/test", this::test)
-                .forEach((path, handler) -> actions.register(SystemModel.ID.name(), AlarmTree.ALARMS + "/" + path, handler));
+                .forEach((path, handler) ->
+                        actions.register(SystemModel.ID.name(), AlarmTree.ALARMS + "/" + path, handler));
     }
 
     private JsonNode setOperatorState(ActionCall call) {
         String state = call.input().path("state").asText();
-        return change(call, (alarm, now) -> alarm.withOperatorState(state, call.principal().subject(), note(call), now));
+        return change(
+                call,
+                (alarm, now) -> alarm.withOperatorState(state, call.principal().subject(), note(call), now));
     }
 
     private JsonNode shelve(ActionCall call) {
         Duration time = Duration.ofMinutes(call.input().path("minutes").asLong());
-        return change(call, (alarm, now) -> alarm.withOperatorState(alarm.operatorState(), call.principal().subject(), ("Shelved. " + note(call)).strip(), now)
-                .shelved(new Alarm.Shelving("", now.plus(time))));
+        return change(
+                call,
+                (alarm, now) -> alarm.withOperatorState(
+                                alarm.operatorState(),
+                                call.principal().subject(),
+                                ("Shelved. " + note(call)).strip(),
+                                now)
+                        .shelved(new Alarm.Shelving("", now.plus(time))));
     }
 
     private JsonNode unshelve(ActionCall call) {
         return change(call, (alarm, now) -> {
             Alarm.Shelving shelving = alarm.shelving();
             if (shelving != null && !shelving.shelf().isEmpty()) {
-                throw new Failure.FailedPrecondition("the shelf " + shelving.shelf() + " matches this alarm; change or delete /system/alarms/shelf[name=" + shelving.shelf() + "]").asException();
+                throw new Failure.FailedPrecondition("the shelf " + shelving.shelf()
+                                + " matches this alarm; change or delete /system/alarms/shelf[name=" + shelving.shelf()
+                                + "]")
+                        .asException();
             }
-            return alarm.withOperatorState(alarm.operatorState(), call.principal().subject(), "Unshelved.", now).shelved(null);
+            return alarm.withOperatorState(
+                            alarm.operatorState(), call.principal().subject(), "Unshelved.", now)
+                    .shelved(null);
         });
     }
 
@@ -57,16 +72,26 @@ record AlarmActions(Supplier<AlarmList> list, Routes routes, Authorizer authoriz
         return Json.object();
     }
 
-    private static String note(ActionCall call) { return call.input().path("text").asText(); }
+    private static String note(ActionCall call) {
+        return call.input().path("text").asText();
+    }
 
     private JsonNode purge(ActionCall call) {
         var rights = new AlarmRights(authorizer, call.principal());
-        return Json.object().put("purged-alarms", list.get().purge(alarm -> rights.mayCall(alarm.id().resource())));
+        return Json.object()
+                .put(
+                        "purged-alarms",
+                        list.get().purge(alarm -> rights.mayCall(alarm.id().resource())));
     }
 
     private JsonNode test(ActionCall call) {
         try {
-            return Json.object().put("result", routes.test(call.path().elements().getLast().keys().getOrDefault("name", ""), call.principal()));
+            return Json.object()
+                    .put(
+                            "result",
+                            routes.test(
+                                    call.path().elements().getLast().keys().getOrDefault("name", ""),
+                                    call.principal()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Failure.Unavailable("the receiver", Duration.ofSeconds(1)).asException();

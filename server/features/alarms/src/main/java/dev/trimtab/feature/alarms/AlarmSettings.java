@@ -1,17 +1,18 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.feature.alarms.source.AlarmRule;
-import java.util.Comparator;
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import dev.trimtab.feature.alarms.site.NetworkSettings;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.feature.alarms.list.Shelf;
 import dev.trimtab.feature.alarms.route.Route;
 import dev.trimtab.feature.alarms.route.Routes;
-import dev.trimtab.feature.alarms.list.Shelf;
-import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.feature.alarms.site.NetworkSettings;
+import dev.trimtab.feature.alarms.source.AlarmRule;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.Targets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
 /** {@code /system/alarms}. */
 record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings network, Routes.Settings routes) {
     static SystemSection<AlarmSettings> section(Targets targets) {
@@ -30,6 +31,9 @@ record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings
     }
 
     private static <T> List<T> byName(JsonNode list, Function<JsonNode, T> parser) {
-        return list.valueStream().sorted(Comparator.comparing(entry -> entry.path("name").asText())).map(parser).toList();
+        return list.valueStream()
+                .sorted(Comparator.comparing(entry -> entry.path("name").asText()))
+                .map(parser)
+                .toList();
     }
 }

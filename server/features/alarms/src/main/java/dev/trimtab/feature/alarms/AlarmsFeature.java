@@ -1,42 +1,42 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.core.action.Actions;
+import com.google.common.base.Suppliers;
 import dev.trimtab.adapter.kit.Access;
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.core.action.Actions;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.alarm.AlarmType;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.Targets;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmList;
-import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.feature.alarms.list.AlarmTree;
-import dev.trimtab.core.alarm.AlarmType;
-import java.util.ArrayList;
-import dev.trimtab.feature.alarms.source.BackendAlarms;
-import java.util.stream.Collectors;
-import dev.trimtab.core.controller.Controller;
+import dev.trimtab.feature.alarms.list.Sources;
+import dev.trimtab.feature.alarms.route.Routes;
 import dev.trimtab.feature.alarms.site.DeviceAlarms;
-import dev.trimtab.feature.alarms.source.EffectAlarms;
-import dev.trimtab.api.feature.Feature;
-import java.util.function.Function;
-import java.util.List;
 import dev.trimtab.feature.alarms.site.NetworkSettings;
-import dev.trimtab.feature.alarms.source.NodeAlarms;
-import java.util.Optional;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.feature.alarms.site.PoolAlarms;
 import dev.trimtab.feature.alarms.site.ProbeAlarms;
-import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.feature.alarms.route.Routes;
-import dev.trimtab.feature.alarms.source.RuleAlarms;
-import dev.trimtab.api.metrics.Samples;
-import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.alarms.site.SiteAlarms;
-import java.util.SortedMap;
-import dev.trimtab.feature.alarms.list.Sources;
-import java.util.function.Supplier;
-import com.google.common.base.Suppliers;
-import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.feature.alarms.source.BackendAlarms;
+import dev.trimtab.feature.alarms.source.EffectAlarms;
+import dev.trimtab.feature.alarms.source.NodeAlarms;
+import dev.trimtab.feature.alarms.source.RuleAlarms;
+import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.Targets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** One list of all that needs somebody, and the routes that tell people. See ADR 103. */
 public final class AlarmsFeature implements Feature {
@@ -49,7 +49,9 @@ public final class AlarmsFeature implements Feature {
     private final Supplier<Running> running = Suppliers.memoize(this::begin);
 
     private record Running(SortedMap<String, AlarmType> types, AlarmList list, Sources sources) {
-        String advice(String type) { return Optional.ofNullable(types.get(type)).map(AlarmType::advice).orElse(""); }
+        String advice(String type) {
+            return Optional.ofNullable(types.get(type)).map(AlarmType::advice).orElse("");
+        }
     }
 
     /** @param access says which hosts a target's probes may be read from */
@@ -65,7 +67,7 @@ public final class AlarmsFeature implements Feature {
         probes = new ProbeAlarms(targets, network, access, platform.clock());
         routes = new Routes(platform, () -> settings().routes());
         own = List.of(
-                new BackendAlarms(targets),
+                new BackendAlarms(targets, platform.clock(), platform.clock().instant()),
                 new EffectAlarms(targets, platform.backends()),
                 new ServerAlarms(platform, disk),
                 new NodeAlarms(platform.cluster(), platform.clock()),
@@ -77,21 +79,29 @@ public final class AlarmsFeature implements Feature {
                 routes);
     }
 
-    private AlarmSettings settings() { return section.in(platform.targets()); }
+    private AlarmSettings settings() {
+        return section.in(platform.targets());
+    }
 
     private Running begin() {
         SortedMap<String, AlarmType> types = Sources.types(platform.alarmSources());
         var tree = new AlarmTree(platform.targets(), platform.clock());
-        var list = new AlarmList(platform.store(), tree, types.values(), () -> settings().shelves());
+        var list = new AlarmList(
+                platform.store(), tree, types.values(), () -> settings().shelves());
         return new Running(types, list, new Sources(platform.alarmSources(), list, tree));
     }
 
     @Override
-    public List<AlarmSource> alarms() { return own; }
+    public List<AlarmSource> alarms() {
+        return own;
+    }
 
     @Override
     public List<AdmissionCheck> checks() {
-        return List.of(new SettingsCheck(section, platform.models(), () -> Sources.types(platform.alarmSources()).keySet()));
+        return List.of(new SettingsCheck(
+                section,
+                platform.models(),
+                () -> Sources.types(platform.alarmSources()).keySet()));
     }
 
     @Override
@@ -107,21 +117,29 @@ public final class AlarmsFeature implements Feature {
         Running now = running.get();
         var resource = new AlarmResource(platform, now.list(), now.sources(), now::advice);
         api.routes().get("/api/v1/alarms", api.session().known(resource::list));
-api.routes().get("/api/v1/alarms/{id}", api.session().known(resource::get));
+        api.routes().get("/api/v1/alarms/{id}", api.session().known(resource::get));
     }
 
     @Override
-public void actions(Actions actions) { new AlarmActions(() -> running.get().list(), routes, platform.authorizer()).addTo(actions); }
+    public void actions(Actions actions) {
+        new AlarmActions(() -> running.get().list(), routes, platform.authorizer()).addTo(actions);
+    }
 
-@Override
-public void metrics(Samples samples) {
+    @Override
+    public void metrics(Samples samples) {
         Running now = running.get();
-        samples.gauge("alarms_fresh", "1 if every source of alarms has been checked lately").add(now.sources().unchecked().isEmpty() ? 1 : 0);
-        Samples.Family alarms = samples.gauge("alarms", "Raised alarms that are neither closed nor shelved", "target", "type", "severity");
+        samples.gauge("alarms_fresh", "1 if every source of alarms has been checked lately")
+                .add(now.sources().unchecked().isEmpty() ? 1 : 0);
+        Samples.Family alarms = samples.gauge(
+                "alarms", "Raised alarms that are neither closed nor shelved", "target", "type", "severity");
         now.list().all().stream()
                 .filter(Alarm::needsSomebody)
                 .collect(Collectors.groupingBy(
-                        alarm -> List.of(alarm.id().target().value(), alarm.id().type(), alarm.severity().word()), Collectors.counting()))
+                        alarm -> List.of(
+                                alarm.id().target().value(),
+                                alarm.id().type(),
+                                alarm.severity().word()),
+                        Collectors.counting()))
                 .forEach((labels, count) -> alarms.add(count, labels.toArray(String[]::new)));
     }
 

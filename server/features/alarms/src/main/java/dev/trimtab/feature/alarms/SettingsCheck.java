@@ -1,46 +1,55 @@
 package dev.trimtab.feature.alarms;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.feature.alarms.source.AlarmRule;
-import dev.trimtab.feature.alarms.list.AlarmTree;
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.command.Check;
-import dev.trimtab.feature.alarms.route.DeliveryException;
 import dev.trimtab.core.read.LeafPattern;
-import java.util.List;
-import dev.trimtab.engine.schema.LoadedModel;
-import java.util.Map;
 import dev.trimtab.core.target.Models;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.feature.alarms.list.Shelf;
+import dev.trimtab.feature.alarms.route.DeliveryException;
+import dev.trimtab.feature.alarms.route.Route;
+import dev.trimtab.feature.alarms.source.AlarmRule;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import java.util.function.Predicate;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.feature.alarms.route.Route;
-import dev.trimtab.core.admission.RulePaths;
-import dev.trimtab.engine.validation.ServedModel;
-import java.util.Set;
-import com.google.common.collect.Sets;
-import dev.trimtab.feature.alarms.list.Shelf;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.model.Violation;
-import dev.trimtab.core.admission.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
 /** Refuses a new or changed rule, shelf or route that could never work. */
-record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Supplier<Set<String>> types) implements AdmissionCheck {
+record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Supplier<Set<String>> types)
+        implements AdmissionCheck {
     @Override
-    public Check place() { return Check.SETTINGS; }
+    public Check place() {
+        return Check.SETTINGS;
+    }
 
     @Override
     public List<RulePaths> rules(@Nullable NormalizedNode system) {
         return section.in(system).rules().stream()
-                .map(rule -> new RulePaths("alarm rule " + rule.name(), entry("rule", rule.name()), Set.of(rule.leaves().path()), false, rule::isFor))
+                .map(rule -> new RulePaths(
+                        "alarm rule " + rule.name(),
+                        entry("rule", rule.name()),
+                        Set.of(rule.leaves().path()),
+                        false,
+                        rule::isFor))
                 .toList();
     }
 
@@ -52,7 +61,8 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
         AlarmSettings before = section.in(write.system());
         AlarmSettings after = section.in(write.systemAfter());
         List<Violation> violations = new ArrayList<>();
-        BiConsumer<Path, String> refuse = (entry, problem) -> violations.add(new Violation(entry, "alarms", null, problem, null));
+        BiConsumer<Path, String> refuse =
+                (entry, problem) -> violations.add(new Violation(entry, "alarms", null, problem, null));
         for (AlarmRule rule : added(before.rules(), after.rules())) {
             problem(rule, write).ifPresent(problem -> refuse.accept(entry("rule", rule.name()), problem));
         }
@@ -65,7 +75,9 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
             } catch (DeliveryException e) {
                 refuse.accept(route.path(), String.valueOf(e.getMessage()));
             }
-            route.targets().stream().filter(target -> write.model(new TargetId(target)).isEmpty()).filter(target -> isNew(target, route, before))
+            route.targets().stream()
+                    .filter(target -> write.model(new TargetId(target)).isEmpty())
+                    .filter(target -> isNew(target, route, before))
                     .forEach(target -> refuse.accept(route.path(), "there is no target " + target));
         }
         return Verdict.ofSettings(violations);
@@ -73,29 +85,45 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
 
     /** A target that was removed later keeps nobody from changing the route. */
     private static boolean isNew(String target, Route route, AlarmSettings before) {
-        return before.routes().routes().stream().noneMatch(old -> old.name().equals(route.name()) && old.targets().contains(target));
+        return before.routes().routes().stream()
+                .noneMatch(
+                        old -> old.name().equals(route.name()) && old.targets().contains(target));
     }
 
-    private static <T> List<T> added(List<T> before, List<T> after) { return after.stream().filter(one -> !before.contains(one)).toList(); }
+    private static <T> List<T> added(List<T> before, List<T> after) {
+        return after.stream().filter(one -> !before.contains(one)).toList();
+    }
 
     private Optional<String> problem(AlarmRule rule, Write write) {
-        List<LoadedModel> named = rule.targets().stream().flatMap(target -> write.model(new TargetId(target)).stream()).toList();
+        List<LoadedModel> named = rule.targets().stream()
+                .flatMap(target -> write.model(new TargetId(target)).stream())
+                .toList();
         if (!rule.targets().isEmpty() && named.isEmpty()) {
             return Optional.of("none of its targets exists");
         }
-        Predicate<LoadedModel> fits = model -> model.id().name().equals(rule.model()) && rule.leaf(model).isPresent();
-        String wanted = (rule.raises().needsNumbers() ? "config false number" : "config false leaf that can be '" + rule.raises().operand() + "'") + " at " + rule.leaves();
+        Predicate<LoadedModel> fits = model ->
+                model.id().name().equals(rule.model()) && rule.leaf(model).isPresent();
+        String wanted = (rule.raises().needsNumbers()
+                        ? "config false number"
+                        : "config false leaf that can be '" + rule.raises().operand() + "'")
+                + " at " + rule.leaves();
         if (!named.isEmpty()) {
-            return named.stream().allMatch(fits) ? Optional.empty() : Optional.of("not each of its targets has the model " + rule.model() + " with a " + wanted);
+            return named.stream().allMatch(fits)
+                    ? Optional.empty()
+                    : Optional.of("not each of its targets has the model " + rule.model() + " with a " + wanted);
         }
-        return Stream.concat(models.all().stream(), Stream.of(models.system())).map(ServedModel::model).anyMatch(fits)
+        return Stream.concat(models.all().stream(), Stream.of(models.system()))
+                        .map(ServedModel::model)
+                        .anyMatch(fits)
                 ? Optional.empty()
                 : Optional.of("no version of the model " + rule.model() + " has a " + wanted);
     }
 
     private Stream<String> problems(Shelf shelf, Write write) {
         return Stream.concat(
-                Sets.difference(shelf.types(), types.get()).stream().map(type -> "there is no alarm type " + type + "; there are " + String.join(", ", types.get())),
+                Sets.difference(shelf.types(), types.get()).stream()
+                        .map(type ->
+                                "there is no alarm type " + type + "; there are " + String.join(", ", types.get())),
                 shelf.resources().stream().flatMap(resource -> problem(resource, write).stream()));
     }
 
@@ -106,13 +134,17 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
             if (model.isEmpty()) {
                 return Optional.of("there is no target " + resource.target());
             }
-            return new LeafPattern(resource.path()).node(model.get()).isEmpty() || resource.path().hasWildcard()
-                    ? Optional.of(resource.place() + " is no node of " + resource.target() + "; write it without modules and wildcards")
+            return new LeafPattern(resource.path()).node(model.get()).isEmpty()
+                            || resource.path().hasWildcard()
+                    ? Optional.of(resource.place() + " is no node of " + resource.target()
+                            + "; write it without modules and wildcards")
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(text + " is no resource: " + e.getMessage());
         }
     }
 
-    private static Path entry(String list, String name) { return AlarmTree.ALARMS.child(new PathElement(list, Map.of("name", name))); }
+    private static Path entry(String list, String name) {
+        return AlarmTree.ALARMS.child(new PathElement(list, Map.of("name", name)));
+    }
 }

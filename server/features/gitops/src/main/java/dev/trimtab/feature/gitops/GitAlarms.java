@@ -1,42 +1,49 @@
 package dev.trimtab.feature.gitops;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.stream.Collectors;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
 import dev.trimtab.feature.gitops.control.GitOps;
-import java.util.HashSet;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
+import dev.trimtab.feature.gitops.repository.RepositoryController;
+import dev.trimtab.feature.gitops.settings.Repositories;
+import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.feature.gitops.settings.Repositories;
-import dev.trimtab.feature.gitops.repository.RepositoryController;
-import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.core.alarm.Resource;
-import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import java.util.function.Supplier;
 import dev.trimtab.model.TargetId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
 /** Repositories that cannot be followed or written, and latched values that somebody has to look at. */
 record GitAlarms(GitOps gitOps, Supplier<Repositories> configured) implements AlarmSource {
-    private static final AlarmType ERROR = new AlarmType(
-            "git-error", "Correct the file that it names, or the repository's address and credentials.");
-    private static final AlarmType LATCH = new AlarmType(
-            "latch-alert", "Look at the latched value, and set it or its policy.");
+    private static final AlarmType ERROR =
+            new AlarmType("git-error", "Correct the file that it names, or the repository's address and credentials.");
+    private static final AlarmType LATCH =
+            new AlarmType("latch-alert", "Look at the latched value, and set it or its policy.");
     private static final String PAGE = "/git";
 
     @Override
-    public String name() { return "Git repositories"; }
+    public String name() {
+        return "Git repositories";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(ERROR, LATCH); }
+    public List<AlarmType> types() {
+        return List.of(ERROR, LATCH);
+    }
 
     @Override
     public void check(Findings findings) {
-        Set<String> unread = configured.get().all().stream().map(RepositorySettings::name).collect(Collectors.toCollection(HashSet::new));
+        Set<String> unread = configured.get().all().stream()
+                .map(RepositorySettings::name)
+                .collect(Collectors.toCollection(HashSet::new));
         for (RepositoryController repository : gitOps.controllers()) {
             String name = repository.subject();
             JsonNode state = repository.state();
@@ -45,20 +52,26 @@ record GitAlarms(GitOps gitOps, Supplier<Repositories> configured) implements Al
             }
             unread.remove(name);
             if (state.has("last-error")) {
-                String text = "The repository " + name + " has an error: " + state.path("last-error").asText();
+                String text = "The repository " + name + " has an error: "
+                        + state.path("last-error").asText();
                 findings.raise(new Finding(ERROR.at(resource(name)), Severity.MAJOR, text)
                         .mendedAt(PAGE)
-                        .causing(Set.of(AlarmType.CONTROLLER_FAILING.at(Resource.SERVER, repository.name() + " " + name))));
+                        .causing(Set.of(
+                                AlarmType.CONTROLLER_FAILING.at(Resource.SERVER, repository.name() + " " + name))));
             }
             if (repository.alerts() > 0) {
                 String text = "Latched values of the repository " + name + " that need a look: " + repository.alerts();
                 findings.raise(new Finding(LATCH.at(resource(name)), Severity.MINOR, text).mendedAt(PAGE));
             }
         }
-        unread.stream().map(GitAlarms::resource).forEach(repository -> findings.keep(id -> id.resource().equals(repository)));
+        unread.stream()
+                .map(GitAlarms::resource)
+                .forEach(repository -> findings.keep(id -> id.resource().equals(repository)));
     }
 
     private static Resource resource(String repository) {
-        return Resource.of(TargetId.SYSTEM, Path.parse("/system/git").child(new PathElement("repository", Map.of("name", repository))));
+        return Resource.of(
+                TargetId.SYSTEM,
+                Path.parse("/system/git").child(new PathElement("repository", Map.of("name", repository))));
     }
 }

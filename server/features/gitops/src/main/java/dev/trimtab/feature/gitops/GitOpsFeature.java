@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops;
 
-import dev.trimtab.core.alarm.AlarmSource;
 import static io.javalin.http.HandlerType.DELETE;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.POST;
@@ -12,6 +11,7 @@ import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.feature.gitops.authority.Authorities;
@@ -32,7 +32,7 @@ import java.util.Map;
 public final class GitOpsFeature implements Feature {
     private final Platform platform;
     private final GitOps gitOps;
-private final Authorities authorities;
+    private final Authorities authorities;
 
     /**
      * Makes Git the owner of what the settings give it.
@@ -41,13 +41,15 @@ private final Authorities authorities;
      */
     public GitOpsFeature(Platform platform, UnrestoredTargets unrestored, Path clones) {
         this.platform = platform;
-        authorities = new Authorities(platform.targets(), platform.models(), new Overrides(platform.store(), platform.clock()));
-var services = new Services(
+        authorities = new Authorities(
+                platform.targets(), platform.models(), new Overrides(platform.store(), platform.clock()));
+        var services = new Services(
                 platform.store(),
                 platform.targets(),
                 platform.transactions(),
                 platform.changeRequests(),
-                platform.past(), authorities,
+                platform.past(),
+                authorities,
                 new SealingKeys(platform.store()),
                 new RolloutProgress(platform::unfinishedWork),
                 unrestored,
@@ -70,10 +72,12 @@ var services = new Services(
     }
 
     @Override
-public List<AlarmSource> alarms() { return List.of(new GitAlarms(gitOps, authorities::repositories)); }
+    public List<AlarmSource> alarms() {
+        return List.of(new GitAlarms(gitOps, authorities::repositories));
+    }
 
-@Override
-public void routes(RestApi api) {
+    @Override
+    public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
         var plans = new PlanResource(platform, gitOps, api.changes(), api.settings());

@@ -75,8 +75,13 @@ final class LoopValidation {
             leaf(at, target, stop.leaves(), stop.comparison().needsNumbers()).ifPresent(leaf -> {
                 if (leaf.isSecret()) {
                     add(at, stop.leaves(), "a condition cannot read a secret");
-                } else if (!stop.comparison().needsNumbers() && !leaf.type().takes(stop.comparison().operand())) {
-                    add(at, stop.leaves(), "the leaf cannot have the value '" + stop.comparison().operand() + "'");
+                } else if (!stop.comparison().needsNumbers()
+                        && !leaf.type().takes(stop.comparison().operand())) {
+                    add(
+                            at,
+                            stop.leaves(),
+                            "the leaf cannot have the value '"
+                                    + stop.comparison().operand() + "'");
                 }
             });
         }

@@ -18,16 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target where the leaves are; null for the target that the loop changes
  */
-record Stop(
-        String name,
-        @Nullable TargetId target,
-        LeafPattern leaves,
-        Comparison comparison,
-        boolean stopsIfMissing) {
-    
+record Stop(String name, @Nullable TargetId target, LeafPattern leaves, Comparison comparison, boolean stopsIfMissing) {
 
     static Stop parse(JsonNode json) {
-        
+
         return new Stop(
                 json.path("name").asText(),
                 json.has("target") ? new TargetId(json.path("target").asText()) : null,
@@ -35,8 +29,6 @@ record Stop(
                 Comparison.parse(json),
                 json.path("if-missing").asText().equals("stop"));
     }
-
-    
 
     /** Refuses the change of a leaf while the condition is true. The value is not told: the loop may lack the right to read it. */
     void check(Loop loop, TargetId changed, Path leaf, Targets targets) {
@@ -52,10 +44,7 @@ record Stop(
             throw loop.refusal("stopped", name, "it is stopped while " + relevant + " has no value");
         }
         if (verdicts.contains(true)) {
-            throw loop.refusal(
-                    "stopped", name, "it is stopped while " + relevant + " " + comparison);
+            throw loop.refusal("stopped", name, "it is stopped while " + relevant + " " + comparison);
         }
     }
-
-    
 }

@@ -3,34 +3,41 @@ package dev.trimtab.feature.rollouts;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.core.read.DataNode;
-import java.time.Duration;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
-import java.util.HashSet;
-import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.model.Path;
 import dev.trimtab.core.alarm.Resource;
-import java.util.Set;
 import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.model.TargetId;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /** Releases that have failed, or whose pods are not healthy, in the targets of the model {@code lifecycle}. */
 record ReleaseAlarms(Targets targets) implements AlarmSource {
-    private static final AlarmType FAILED = new AlarmType("release-failed", "Correct its version or values, or undo the change.");
-    private static final AlarmType UNHEALTHY = new AlarmType("release-unhealthy", "Look at its pods and objects in the cluster.");
+    private static final AlarmType FAILED =
+            new AlarmType("release-failed", "Correct its version or values, or undo the change.");
+    private static final AlarmType UNHEALTHY =
+            new AlarmType("release-unhealthy", "Look at its pods and objects in the cluster.");
     /** A pod that is replaced is not ready for a while. */
     private static final Duration UNHEALTHY_AFTER = Duration.ofMinutes(2);
 
     @Override
-    public String name() { return "releases"; }
+    public String name() {
+        return "releases";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(FAILED, UNHEALTHY); }
+    public List<AlarmType> types() {
+        return List.of(FAILED, UNHEALTHY);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -38,11 +45,14 @@ record ReleaseAlarms(Targets targets) implements AlarmSource {
         Set<AlarmId> retried = new HashSet<>();
         for (TargetView view : targets.all()) {
             TargetId target = view.snapshot().target();
-            if (!view.model().id().name().equals(LifecyclePlugin.ID.name()) || targets.backends(target).isEmpty()) {
+            if (!view.model().id().name().equals(LifecyclePlugin.ID.name())
+                    || targets.backends(target).isEmpty()) {
                 continue;
             }
             Map<String, DataNode> states = DataNode.root(view, Content.STATE).entries("cluster", "name");
-            for (String name : DataNode.root(view, Content.CONFIG).entries("cluster", "name").keySet()) {
+            for (String name : DataNode.root(view, Content.CONFIG)
+                    .entries("cluster", "name")
+                    .keySet()) {
                 DataNode state = states.getOrDefault(name, DataNode.MISSING).at("state");
                 Resource cluster = Resource.of(target, Path.of(Deployment.named("cluster", name)));
                 if (!state.text("connection").equals("online")) {
@@ -50,7 +60,10 @@ record ReleaseAlarms(Targets targets) implements AlarmSource {
                     continue;
                 }
                 for (DataNode deployment : state.entries("deployment")) {
-                    deployment.entries("release").forEach(release -> check(cluster, name, deployment.text("name"), release, findings, retried));
+                    deployment
+                            .entries("release")
+                            .forEach(release ->
+                                    check(cluster, name, deployment.text("name"), release, findings, retried));
                 }
             }
         }
@@ -58,18 +71,32 @@ record ReleaseAlarms(Targets targets) implements AlarmSource {
         findings.keepBriefly(retried::contains);
     }
 
-    private static void check(Resource cluster, String name, String deployment, DataNode release, Findings findings, Set<AlarmId> retried) {
+    private static void check(
+            Resource cluster,
+            String name,
+            String deployment,
+            DataNode release,
+            Findings findings,
+            Set<AlarmId> retried) {
         String qualifier = deployment + "/" + release.text("name");
         String health = release.text("health");
         String message = release.text("message");
-        String text = "The release " + qualifier + " on " + name + (health.equals("failed") ? " has " : " is ") + health + (message.isEmpty() ? "" : ": " + message);
+        String text = "The release " + qualifier + " on " + name + (health.equals("failed") ? " has " : " is ") + health
+                + (message.isEmpty() ? "" : ": " + message);
         String page = "/targets/" + cluster.target() + "/versions";
         switch (health) {
-            case "failed" -> findings.raise(new Finding(FAILED.at(cluster, qualifier), Severity.MAJOR, text)
-                    .mendedAt(page)
-                    .causing(Set.of(AlarmType.BACKEND_REFUSED.at(Resource.of(cluster.target()), "cluster:" + name))));
-            case "unhealthy", "drifted" -> findings.raise(
-                    new Finding(UNHEALTHY.at(cluster, qualifier), health.equals("drifted") ? Severity.MINOR : Severity.MAJOR, text).mendedAt(page).after(UNHEALTHY_AFTER));
+            case "failed" ->
+                findings.raise(new Finding(FAILED.at(cluster, qualifier), Severity.MAJOR, text)
+                        .mendedAt(page)
+                        .causing(Set.of(
+                                AlarmType.BACKEND_REFUSED.at(Resource.of(cluster.target()), "cluster:" + name))));
+            case "unhealthy", "drifted" ->
+                findings.raise(new Finding(
+                                UNHEALTHY.at(cluster, qualifier),
+                                health.equals("drifted") ? Severity.MINOR : Severity.MAJOR,
+                                text)
+                        .mendedAt(page)
+                        .after(UNHEALTHY_AFTER));
             case "ready" -> {}
             default -> retried.addAll(List.of(FAILED.at(cluster, qualifier), UNHEALTHY.at(cluster, qualifier)));
         }

@@ -2,62 +2,81 @@ package dev.trimtab.feature.rollouts;
 
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
-import java.time.Duration;
-import dev.trimtab.workflow.Effect;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
-import java.util.HashMap;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.Workflows;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.workflow.State;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.workflow.runtime.Workflows;
-import dev.trimtab.workflow.runtime.Instance;
 
 /** Rollouts that do not get on by themselves, or that have gone back. */
 record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmSource {
-    private static final AlarmType STALLED = new AlarmType("rollout-stalled", "Mend what it waits for and resume it, or abort it.");
-    private static final AlarmType WENT_BACK = new AlarmType("rollout-went-back", "Mend the cause and start it again, or close this alarm. It clears after a week.");
+    private static final AlarmType STALLED =
+            new AlarmType("rollout-stalled", "Mend what it waits for and resume it, or abort it.");
+    private static final AlarmType WENT_BACK = new AlarmType(
+            "rollout-went-back", "Mend the cause and start it again, or close this alarm. It clears after a week.");
     private static final Duration STALLED_AFTER = Duration.ofHours(1);
     private static final Duration REMEMBERED = Duration.ofDays(7);
 
     /** Such an alarm holds up no rollout, or it would be its own cause. */
-    static boolean isAboutRollouts(String type) { return type.equals(STALLED.name()) || type.equals(WENT_BACK.name()); }
+    static boolean isAboutRollouts(String type) {
+        return type.equals(STALLED.name()) || type.equals(WENT_BACK.name());
+    }
 
     @Override
-    public String name() { return "rollouts"; }
+    public String name() {
+        return "rollouts";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(STALLED, WENT_BACK); }
+    public List<AlarmType> types() {
+        return List.of(STALLED, WENT_BACK);
+    }
 
     @Override
     public void check(Findings findings) {
         Map<String, Instance> newest = new HashMap<>();
-        workflows.everyInstance()
+        workflows
+                .everyInstance()
                 .filter(instance -> instance.workflow().equals(Rollouts.WORKFLOW))
-                .forEach(instance -> newest.merge(instance.key(), instance, BinaryOperator.maxBy(Comparator.comparing(Instance::started))));
-        newest.values().stream().flatMap(instance -> finding(new Progress(instance)).stream()).forEach(findings::raise);
+                .forEach(instance -> newest.merge(
+                        instance.key(), instance, BinaryOperator.maxBy(Comparator.comparing(Instance::started))));
+        newest.values().stream()
+                .flatMap(instance -> finding(new Progress(instance)).stream())
+                .forEach(findings::raise);
     }
 
     private Optional<Finding> finding(Progress progress) {
         Instance instance = progress.instance();
         String why = progress.message().orElse("");
         return switch (progress.status()) {
-            case FAILED -> Optional.of(finding(progress, STALLED, Severity.MAJOR, "has stopped: " + why)
-                    .causing(Set.of(AlarmType.WORKFLOW_FAILED.at(instance.resource(), instance.id()))));
-            case ROLLED_BACK -> Optional.ofNullable(instance.ended())
-                    .filter(ended -> progress.rollout().map(Rollout::problem).isPresent() && clock.instant().isBefore(ended.plus(REMEMBERED)))
-                    .map(_ -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why));
-            case RUNNING, GOING_BACK -> unplannedWait(instance).map(what -> finding(progress, STALLED, Severity.MINOR, "waits for " + what).after(STALLED_AFTER));
+            case FAILED ->
+                Optional.of(finding(progress, STALLED, Severity.MAJOR, "has stopped: " + why)
+                        .causing(Set.of(AlarmType.WORKFLOW_FAILED.at(instance.resource(), instance.id()))));
+            case ROLLED_BACK ->
+                Optional.ofNullable(instance.ended())
+                        .filter(ended ->
+                                progress.rollout().map(Rollout::problem).isPresent()
+                                        && clock.instant().isBefore(ended.plus(REMEMBERED)))
+                        .map(_ -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why));
+            case RUNNING, GOING_BACK ->
+                unplannedWait(instance)
+                        .map(what -> finding(progress, STALLED, Severity.MINOR, "waits for " + what)
+                                .after(STALLED_AFTER));
             default -> Optional.empty();
         };
     }
@@ -69,16 +88,24 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
             return Optional.empty();
         }
         return Optional.of(call.waitingFor().isEmpty() ? call.function() : call.waitingFor())
-                .filter(what -> Stream.of("the soak time", "the next window", "the end of a hold").noneMatch(what::startsWith));
+                .filter(what -> Stream.of("the soak time", "the next window", "the end of a hold")
+                        .noneMatch(what::startsWith));
     }
 
     /** The alarm is the deployment's, so that its people see it. It is the rollout's own if the request names no target. */
     private static Finding finding(Progress progress, AlarmType type, Severity severity, String what) {
         String id = progress.instance().id();
-        String text = "The rollout of " + progress.requested("deployment") + " " + progress.requested("version") + " " + what;
+        String text =
+                "The rollout of " + progress.requested("deployment") + " " + progress.requested("version") + " " + what;
         return progress.rollout()
-                .map(rollout -> new Finding(type.at(Resource.of(new TargetId(rollout.target()), Path.of(Deployment.named("deployment", rollout.deployment())))), severity, text)
+                .map(rollout -> new Finding(
+                                type.at(Resource.of(
+                                        new TargetId(rollout.target()),
+                                        Path.of(Deployment.named("deployment", rollout.deployment())))),
+                                severity,
+                                text)
                         .mendedAt("/targets/" + rollout.target() + "/rollouts/" + id))
-                .orElseGet(() -> new Finding(type.at(progress.instance().resource(), id), severity, text).mendedAt("/workflows/" + id));
+                .orElseGet(() -> new Finding(type.at(progress.instance().resource(), id), severity, text)
+                        .mendedAt("/workflows/" + id));
     }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.rollouts;
 
-import dev.trimtab.core.alarm.AlarmSource;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.POST;
 
@@ -10,6 +9,7 @@ import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Collections;
@@ -22,13 +22,13 @@ import java.util.Objects;
 public final class RolloutsFeature implements Feature {
     private final Workflows workflows;
     private final Rollouts all;
-private final List<AlarmSource> alarms;
+    private final List<AlarmSource> alarms;
 
     public RolloutsFeature(Platform platform) {
         workflows = platform.workflows();
         all = new Rollouts(workflows, platform.reads(), platform.transactions(), platform.clock());
         alarms = List.of(new ReleaseAlarms(platform.targets()), new RolloutAlarms(workflows, platform.clock()));
-platform.provide(new OpenRollouts(all));
+        platform.provide(new OpenRollouts(all));
     }
 
     @Override
@@ -38,10 +38,12 @@ platform.provide(new OpenRollouts(all));
     }
 
     @Override
-public List<AlarmSource> alarms() { return alarms; }
+    public List<AlarmSource> alarms() {
+        return alarms;
+    }
 
-@Override
-public void routes(RestApi api) {
+    @Override
+    public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
         var rollouts = new RolloutResource(all);

@@ -1,26 +1,26 @@
 package dev.trimtab.feature.rollouts;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.trimtab.core.read.Comparison;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.core.read.DataNode;
-import dev.trimtab.engine.failure.Failure;
-import java.util.HashSet;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.Comparison;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.runtime.StepFunction.Invocation;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.time.OffsetDateTime;
 import java.util.Optional;
-import dev.trimtab.engine.schema.SchemaNode;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.workflow.runtime.StepFunction.Invocation;
+import java.util.stream.Collectors;
 
 /** What has to hold for the whole soak time: no alarm above a severity, and dials within their bounds. One look, at one poll. */
 final class SoakGate {
@@ -37,10 +37,14 @@ final class SoakGate {
     }
 
     /** What is against the gate; empty if nothing is known to be. */
-    Optional<String> broken() { return broken.stream().findFirst(); }
+    Optional<String> broken() {
+        return broken.stream().findFirst();
+    }
 
     /** That, or what cannot be told. */
-    Optional<String> closed() { return broken().or(() -> unknown.stream().findFirst()); }
+    Optional<String> closed() {
+        return broken().or(() -> unknown.stream().findFirst());
+    }
 
     /** Looks at the alarms that are raised, or have been since a time. Closed and shelved ones do not count. */
     SoakGate alarms(Instant since) {
@@ -48,12 +52,17 @@ final class SoakGate {
             return this;
         }
         Severity allowed = Severity.of(gate.at("/alarms/max-severity").asText("minor"));
-        Set<String> targets = gate.at("/alarms/target").valueStream().map(JsonNode::asText).collect(Collectors.toCollection(HashSet::new));
+        Set<String> targets = gate.at("/alarms/target")
+                .valueStream()
+                .map(JsonNode::asText)
+                .collect(Collectors.toCollection(HashSet::new));
         if (targets.isEmpty()) {
             targets.add(ownTarget);
         }
         targets.forEach(call.targets()::apply); // one that is missing or hidden fails the step
-        DataNode list = DataNode.root(call.targets().apply(TargetId.SYSTEM.value()).view(), Content.STATE).at("system", "alarms", "alarm-list");
+        DataNode list = DataNode.root(
+                        call.targets().apply(TargetId.SYSTEM.value()).view(), Content.STATE)
+                .at("system", "alarms", "alarm-list");
         if (!list.text("is-fresh").equals("true")) {
             unknown.add("the alarm list is not fresh");
         }
@@ -61,7 +70,10 @@ final class SoakGate {
             String target = alarm.text("resource").split(":", 2)[0];
             String type = alarm.text("alarm-type-id");
             String severity = alarm.text("perceived-severity");
-            if (targets.contains(target) && Severity.of(severity).isAbove(allowed) && !RolloutAlarms.isAboutRollouts(type) && counts(alarm, since)) {
+            if (targets.contains(target)
+                    && Severity.of(severity).isAbove(allowed)
+                    && !RolloutAlarms.isAboutRollouts(type)
+                    && counts(alarm, since)) {
                 broken.add(target + " has a " + severity + " alarm " + type);
             }
         }
@@ -73,10 +85,14 @@ final class SoakGate {
                 .max(Comparator.comparing(change -> time(change, "time")))
                 .filter(change -> change.text("state").equals("closed"))
                 .isPresent();
-        return !isClosed && (alarm.text("is-cleared").equals("false") || time(alarm, "last-raised").isAfter(since));
+        return !isClosed
+                && (alarm.text("is-cleared").equals("false")
+                        || time(alarm, "last-raised").isAfter(since));
     }
 
-    private static Instant time(DataNode entry, String leaf) { return OffsetDateTime.parse(entry.text(leaf)).toInstant(); }
+    private static Instant time(DataNode entry, String leaf) {
+        return OffsetDateTime.parse(entry.text(leaf)).toInstant();
+    }
 
     /** Looks at the dials. */
     SoakGate bounds() {
@@ -88,8 +104,10 @@ final class SoakGate {
         VisibleTarget target = call.targets().apply(bound.path("target").asText(ownTarget));
         String subject = "the bound " + bound.path("name").asText();
         var leaves = LeafPattern.parse(bound.path("path").asText());
-        SchemaNode leaf = leaves.in(target.model()).filter(LeafPattern::isNumber)
-                .orElseThrow(() -> new Failure.FailedPrecondition(subject + " names no number: " + leaves).asException());
+        SchemaNode leaf = leaves.in(target.model())
+                .filter(LeafPattern::isNumber)
+                .orElseThrow(
+                        () -> new Failure.FailedPrecondition(subject + " names no number: " + leaves).asException());
         List<LeafPattern.Found> values = leaves.values(target);
         if (values.isEmpty()) {
             unknown.add(subject + " has no value");

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.telemetry;
 
-import dev.trimtab.core.read.DataNode;
 import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.Content;
@@ -19,7 +19,6 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
 
     private static final List<String> STATES =
             List.of("in-sync", "not-verified", "pending", "drifted", "unreachable", "refused");
-    
 
     private record Backend(String target, String name, boolean isUp, String sync, long behind) {
         boolean isInSync() {
@@ -76,13 +75,11 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
         return new Backend(
                 target,
                 name,
-                state.text( "connection").equals("connected"),
-                state.text( "sync").isEmpty() ? "pending" : state.text( "sync"),
+                state.text("connection").equals("connected"),
+                state.text("sync").isEmpty() ? "pending" : state.text("sync"),
                 Math.max(
                         0,
                         past.revisions(new TargetId(target))
-                                .count(state.number( "applied-revision"), state.number( "intended-revision"))));
+                                .count(state.number("applied-revision"), state.number("intended-revision"))));
     }
-
-    
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.telemetry;
 
-import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.metrics.Samples;
@@ -9,6 +8,7 @@ import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.feature.telemetry.dial.Dials;
@@ -42,10 +42,12 @@ public final class TelemetryFeature implements Feature {
     }
 
     @Override
-public List<AlarmSource> alarms() { return List.of(dials.alarms()); }
+    public List<AlarmSource> alarms() {
+        return List.of(dials.alarms());
+    }
 
-@Override
-public void routes(RestApi api) {
+    @Override
+    public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
         var monitoring = new MonitoringResource(platform, dials);

@@ -1,18 +1,19 @@
 package dev.trimtab.feature.alarms.list;
 
+import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.alarm.AlarmId;
-import java.util.ArrayList;
-import java.util.Comparator;
 import dev.trimtab.core.alarm.Finding;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
 import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.api.rest.http.Urls;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One entry of the list.
  *
@@ -23,8 +24,17 @@ import dev.trimtab.api.rest.http.Urls;
  * @param parent the alarm that it is beneath; null for none
  */
 public record Alarm(
-        AlarmId id, Severity severity, String text, String link, Instant created, Instant raised, Instant changed,
-        @Nullable Instant cleared, List<OperatorChange> operatorChanges, @Nullable Shelving shelving, @Nullable AlarmId parent) {
+        AlarmId id,
+        Severity severity,
+        String text,
+        String link,
+        Instant created,
+        Instant raised,
+        Instant changed,
+        @Nullable Instant cleared,
+        List<OperatorChange> operatorChanges,
+        @Nullable Shelving shelving,
+        @Nullable AlarmId parent) {
     /** The worst first, then the newest. */
     public static final Comparator<Alarm> WORST_FIRST = Comparator.comparing(Alarm::severity)
             .thenComparing(Alarm::raised)
@@ -51,21 +61,30 @@ public record Alarm(
     }
 
     static Alarm of(Finding found, Instant now) {
-        return new Alarm(found.id(), found.severity(), found.text(), found.link(), now, now, now, null, List.of(), null, null);
+        return new Alarm(
+                found.id(), found.severity(), found.text(), found.link(), now, now, now, null, List.of(), null, null);
     }
 
-    public boolean isRaised() { return cleared == null; }
+    public boolean isRaised() {
+        return cleared == null;
+    }
 
     public Optional<OperatorChange> lastOperatorChange() {
         return operatorChanges.isEmpty() ? Optional.empty() : Optional.of(operatorChanges.getLast());
     }
 
-    public String operatorState() { return lastOperatorChange().map(OperatorChange::state).orElse(NONE); }
+    public String operatorState() {
+        return lastOperatorChange().map(OperatorChange::state).orElse(NONE);
+    }
 
-    public boolean isClosed() { return operatorState().equals(CLOSED); }
+    public boolean isClosed() {
+        return operatorState().equals(CLOSED);
+    }
 
     /** Whether it is counted and sent. */
-    public boolean needsSomebody() { return isRaised() && shelving == null && !isClosed(); }
+    public boolean needsSomebody() {
+        return isRaised() && shelving == null && !isClosed();
+    }
 
     /** The page of the portal where it is mended. */
     public String page() {
@@ -82,7 +101,18 @@ public record Alarm(
 
     /** Raised, as the source sees it now. */
     Alarm as(Finding found, Instant now) {
-        return new Alarm(id, found.severity(), found.text(), found.link(), created, isRaised() ? raised : now, now, null, operatorChanges, shelving, parent);
+        return new Alarm(
+                id,
+                found.severity(),
+                found.text(),
+                found.link(),
+                created,
+                isRaised() ? raised : now,
+                now,
+                null,
+                operatorChanges,
+                shelving,
+                parent);
     }
 
     Alarm clearedAt(Instant now) {
@@ -91,7 +121,10 @@ public record Alarm(
 
     /** The time is the key of a change, so each is later than the one before. */
     public Alarm withOperatorState(String state, String operator, String note, Instant now) {
-        Instant time = lastOperatorChange().map(last -> last.time().plusMillis(1)).filter(now::isBefore).orElse(now);
+        Instant time = lastOperatorChange()
+                .map(last -> last.time().plusMillis(1))
+                .filter(now::isBefore)
+                .orElse(now);
         List<OperatorChange> all = new ArrayList<>(operatorChanges);
         all.add(new OperatorChange(time, operator, state, note));
         List<OperatorChange> newest = all.subList(Math.max(0, all.size() - OPERATOR_CHANGES_MAX), all.size());

@@ -1,11 +1,12 @@
 package dev.trimtab.feature.alarms.list;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.alarm.AlarmId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import com.google.common.collect.Maps;
+
 /** An alarm with those that it causes, the worst first. */
 public record AlarmGroup(Alarm top, List<Alarm> beneath) {
     private static final int DEPTH_MAX = 4;
@@ -19,7 +20,9 @@ public record AlarmGroup(Alarm top, List<Alarm> beneath) {
             AlarmId top = top(alarm, byId).id();
             (top.equals(alarm.id()) ? tops : beneath.computeIfAbsent(top, _ -> new ArrayList<>())).add(alarm);
         }
-        return tops.stream().map(top -> new AlarmGroup(top, beneath.getOrDefault(top.id(), List.of()))).toList();
+        return tops.stream()
+                .map(top -> new AlarmGroup(top, beneath.getOrDefault(top.id(), List.of())))
+                .toList();
     }
 
     /** Alarms that name each other as their causes are all at the top. */

@@ -1,33 +1,34 @@
 package dev.trimtab.feature.alarms.list;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.function.BiFunction;
-import java.time.temporal.ChronoUnit;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.time.Duration;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.core.alarm.Finding;
-import java.util.HashMap;
-import java.util.HashSet;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.engine.failure.Failure;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.Map;
-import com.google.common.collect.Maps;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import dev.trimtab.core.store.RecordStore;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * The alarms of one leader. Thread-safe.
  *
@@ -48,6 +49,7 @@ public final class AlarmList {
     private final Map<AlarmId, Finding> causes = new HashMap<>();
     /** Stored alarms that their sources have not found yet, so that their effects are not known. */
     private final Set<AlarmId> unconfirmed = new HashSet<>();
+
     private final Map<AlarmId, AlarmTree.Difference> unshown = new LinkedHashMap<>();
     private final Set<AlarmId> unstored = new HashSet<>();
     private final ReentrantLock storing = new ReentrantLock();
@@ -62,7 +64,9 @@ public final class AlarmList {
         this.clock = tree.clock();
         tree.begin(types);
         Set<String> known = types.stream().map(AlarmType::name).collect(Collectors.toSet());
-        records.all().forEach(alarm -> put(alarm.isRaised() && !known.contains(alarm.id().type()) ? alarm.clearedAt(now()) : alarm));
+        records.all()
+                .forEach(alarm ->
+                        put(alarm.isRaised() && !known.contains(alarm.id().type()) ? alarm.clearedAt(now()) : alarm));
         unconfirmed.addAll(alarms.keySet());
         synchronized (this) {
             arrange();
@@ -71,7 +75,9 @@ public final class AlarmList {
     }
 
     /** All entries, cleared and shelved ones too. It is the same object until something changes. */
-    public List<Alarm> all() { return published; }
+    public List<Alarm> all() {
+        return published;
+    }
 
     synchronized boolean isRaised(AlarmId id) {
         Alarm alarm = alarms.get(id);
@@ -86,7 +92,10 @@ public final class AlarmList {
         changes.forEach(this::put);
         boolean areCausesNew = false;
         for (Finding finding : check.found().values()) {
-            Finding cause = isRaised(finding.id()) && (finding.causesAllBelow() || !finding.effects().isEmpty()) ? finding : null;
+            Finding cause = isRaised(finding.id())
+                            && (finding.causesAllBelow() || !finding.effects().isEmpty())
+                    ? finding
+                    : null;
             Finding before = cause == null ? causes.remove(finding.id()) : causes.put(finding.id(), cause);
             areCausesNew |= unconfirmed.remove(finding.id());
             areCausesNew |= !Objects.equals(before, cause);
@@ -97,13 +106,19 @@ public final class AlarmList {
     }
 
     private void log(List<Alarm> changes) {
-        List<Alarm> news = changes.stream().filter(alarm -> alarm.isRaised() != isRaised(alarm.id())).toList();
-        news.stream().limit(LOGGED_AT_ONCE).forEach(alarm -> log.atInfo()
-                .addKeyValue("target", alarm.id().target())
-                .addKeyValue("alarm", alarm.id().type())
-                .log(alarm.isRaised() ? "an alarm is raised" : "an alarm has cleared"));
+        List<Alarm> news = changes.stream()
+                .filter(alarm -> alarm.isRaised() != isRaised(alarm.id()))
+                .toList();
+        news.stream()
+                .limit(LOGGED_AT_ONCE)
+                .forEach(alarm -> log.atInfo()
+                        .addKeyValue("target", alarm.id().target())
+                        .addKeyValue("alarm", alarm.id().type())
+                        .log(alarm.isRaised() ? "an alarm is raised" : "an alarm has cleared"));
         if (news.size() > LOGGED_AT_ONCE) {
-            log.atInfo().addKeyValue("count", news.size() - LOGGED_AT_ONCE).log("more alarms are raised or have cleared");
+            log.atInfo()
+                    .addKeyValue("count", news.size() - LOGGED_AT_ONCE)
+                    .log("more alarms are raised or have cleared");
         }
     }
 
@@ -160,7 +175,10 @@ public final class AlarmList {
 
     /** Removes cleared alarms, and says how many. */
     public int purge(Predicate<Alarm> which) {
-        List<Alarm> purged = all().stream().filter(alarm -> !alarm.isRaised() && alarm.shelving() == null).filter(which).toList();
+        List<Alarm> purged = all().stream()
+                .filter(alarm -> !alarm.isRaised() && alarm.shelving() == null)
+                .filter(which)
+                .toList();
         synchronized (this) {
             purged.stream().map(Alarm::id).filter(id -> !isRaised(id)).forEach(this::remove);
             arrange();
@@ -203,7 +221,10 @@ public final class AlarmList {
 
     private void note(AlarmId id, @Nullable Alarm before, @Nullable Alarm after) {
         unstored.add(id);
-        unshown.merge(id, new AlarmTree.Difference(before, after), (first, _) -> new AlarmTree.Difference(first.before(), after));
+        unshown.merge(
+                id,
+                new AlarmTree.Difference(before, after),
+                (first, _) -> new AlarmTree.Difference(first.before(), after));
     }
 
     /** Puts each alarm on its shelf and beneath its cause, and shows what has changed. */
@@ -235,7 +256,9 @@ public final class AlarmList {
     }
 
     private List<Shelf> openShelves(Instant now) {
-        return shelves.get().stream().filter(shelf -> shelf.until() == null || now.isBefore(shelf.until())).toList();
+        return shelves.get().stream()
+                .filter(shelf -> shelf.until() == null || now.isBefore(shelf.until()))
+                .toList();
     }
 
     private static Alarm.@Nullable Shelving shelving(AlarmId id, Map<Shelf, Predicate<AlarmId>> matchers) {
@@ -256,5 +279,7 @@ public final class AlarmList {
         return shelving != null && shelving.until() != null && !now.isBefore(shelving.until());
     }
 
-    private Instant now() { return clock.instant().truncatedTo(ChronoUnit.MILLIS); }
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    }
 }

@@ -1,24 +1,25 @@
 package dev.trimtab.feature.alarms.list;
 
-import dev.trimtab.core.alarm.AlarmId;
-import java.util.ArrayList;
-import dev.trimtab.core.store.Codec;
-import java.time.Duration;
-import dev.trimtab.engine.failure.Failure;
-import java.time.Instant;
-import com.google.common.collect.Iterables;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
+import com.google.common.collect.Iterables;
+import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.alarm.Severity;
-import java.util.stream.Stream;
+import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.Table;
+import dev.trimtab.engine.failure.Failure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Keeps the list in the store, one record for each alarm, so that it outlives a leader. */
 final class AlarmRecords {
     private static final int WRITTEN_AT_ONCE = 500;
@@ -32,7 +33,9 @@ final class AlarmRecords {
         this.table = new Table<>(store, "alarms/list/", Codec.json(AlarmRecords::write, (_, json) -> read(json)));
     }
 
-    Stream<Alarm> all() { return table.rows().stream().map(Table.Row::value); }
+    Stream<Alarm> all() {
+        return table.rows().stream().map(Table.Row::value);
+    }
 
     /** Stores alarms; an empty one is removed. */
     void write(Map<AlarmId, Optional<Alarm>> alarms) {
@@ -41,7 +44,9 @@ final class AlarmRecords {
             for (var one : some) {
                 String key = one.getKey().digest();
                 Optional<Table.Row<Alarm>> row = table.find(key);
-                if (!one.getValue().map(alarm -> row.filter(stored -> stored.holds(alarm)).isPresent()).orElse(row.isEmpty())) {
+                if (!one.getValue()
+                        .map(alarm -> row.filter(stored -> stored.holds(alarm)).isPresent())
+                        .orElse(row.isEmpty())) {
                     changes.add(table.change(key, row, one.getValue()));
                 }
             }
@@ -51,14 +56,18 @@ final class AlarmRecords {
         }
     }
 
-    
-
     private static JsonNode write(AlarmId id) {
-        return JSON.createArrayNode().add(id.resource().toString()).add(id.type()).add(id.qualifier());
+        return JSON.createArrayNode()
+                .add(id.resource().toString())
+                .add(id.type())
+                .add(id.qualifier());
     }
 
     private static AlarmId id(JsonNode json) {
-        return new AlarmId(Resource.parse(json.path(0).asText()), json.path(1).asText().intern(), json.path(2).asText());
+        return new AlarmId(
+                Resource.parse(json.path(0).asText()),
+                json.path(1).asText().intern(),
+                json.path(2).asText());
     }
 
     private static JsonNode write(Alarm alarm) {
@@ -76,12 +85,13 @@ final class AlarmRecords {
             json.put("shelf", shelving.shelf());
             Optional.ofNullable(shelving.until()).ifPresent(time -> json.put("until", time.toEpochMilli()));
         });
-        alarm.operatorChanges().forEach(change -> json.withArrayProperty("operator")
-                .addObject()
-                .put("time", change.time().toEpochMilli())
-                .put("by", change.operator())
-                .put("state", change.state())
-                .put("text", change.text()));
+        alarm.operatorChanges()
+                .forEach(change -> json.withArrayProperty("operator")
+                        .addObject()
+                        .put("time", change.time().toEpochMilli())
+                        .put("by", change.operator())
+                        .put("state", change.state())
+                        .put("text", change.text()));
         return json;
     }
 
@@ -95,12 +105,22 @@ final class AlarmRecords {
                 time(json, "raised"),
                 time(json, "changed"),
                 json.has("cleared") ? time(json, "cleared") : null,
-                json.path("operator").valueStream()
-                        .map(one -> new Alarm.OperatorChange(time(one, "time"), one.path("by").asText(), one.path("state").asText(), one.path("text").asText()))
+                json.path("operator")
+                        .valueStream()
+                        .map(one -> new Alarm.OperatorChange(
+                                time(one, "time"),
+                                one.path("by").asText(),
+                                one.path("state").asText(),
+                                one.path("text").asText()))
                         .toList(),
-                json.has("shelf") ? new Alarm.Shelving(json.path("shelf").asText(), json.has("until") ? time(json, "until") : null) : null,
+                json.has("shelf")
+                        ? new Alarm.Shelving(
+                                json.path("shelf").asText(), json.has("until") ? time(json, "until") : null)
+                        : null,
                 json.has("parent") ? id(json.path("parent")) : null);
     }
 
-    private static Instant time(JsonNode json, String name) { return Instant.ofEpochMilli(json.path(name).asLong()); }
+    private static Instant time(JsonNode json, String name) {
+        return Instant.ofEpochMilli(json.path(name).asLong());
+    }
 }

@@ -1,14 +1,15 @@
 package dev.trimtab.feature.alarms.list;
 
 import dev.trimtab.core.alarm.AlarmId;
-import java.util.Comparator;
 import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.model.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.alarm.Resource;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the alarm that another one is beneath. Immutable. */
 final class Causes {
     private final Map<AlarmId, AlarmId> ofEffects = new HashMap<>();

@@ -1,14 +1,15 @@
 package dev.trimtab.feature.alarms.list;
 
 import dev.trimtab.core.alarm.AlarmId;
-import java.util.ArrayList;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import dev.trimtab.model.TargetId;
+
 /** What one check of a source has found. For one thread. */
 final class Check implements Findings {
     /** Of one source, so that none can fill the heap. */
@@ -16,15 +17,17 @@ final class Check implements Findings {
 
     private static final int OF_EACH_TARGET = 10;
 
-private final Map<AlarmId, Finding> found = new HashMap<>();
+    private final Map<AlarmId, Finding> found = new HashMap<>();
     private final Map<TargetId, Integer> counts = new HashMap<>();
-    
+
     private final List<Predicate<AlarmId>> kept = new ArrayList<>();
     private final List<Predicate<AlarmId>> keptBriefly = new ArrayList<>();
     private final Predicate<AlarmId> isRaised;
-private boolean hasOverflowed;
+    private boolean hasOverflowed;
 
-    Check(Predicate<AlarmId> isRaised) { this.isRaised = isRaised; }
+    Check(Predicate<AlarmId> isRaised) {
+        this.isRaised = isRaised;
+    }
 
     /** Beyond the limit each target still gets a few, so that one cannot hide the faults of all others. */
     @Override
@@ -39,19 +42,33 @@ private boolean hasOverflowed;
     }
 
     @Override
-    public void keep(Predicate<AlarmId> unknown) { kept.add(unknown); }
+    public void keep(Predicate<AlarmId> unknown) {
+        kept.add(unknown);
+    }
 
     @Override
-    public void keepBriefly(Predicate<AlarmId> unknown) { keptBriefly.add(unknown); }
+    public void keepBriefly(Predicate<AlarmId> unknown) {
+        keptBriefly.add(unknown);
+    }
 
     @Override
-    public boolean isRaised(AlarmId id) { return isRaised.test(id); }
+    public boolean isRaised(AlarmId id) {
+        return isRaised.test(id);
+    }
 
-    Map<AlarmId, Finding> found() { return found; }
+    Map<AlarmId, Finding> found() {
+        return found;
+    }
 
-    boolean keeps(AlarmId id) { return kept.stream().anyMatch(unknown -> unknown.test(id)); }
+    boolean keeps(AlarmId id) {
+        return kept.stream().anyMatch(unknown -> unknown.test(id));
+    }
 
-    boolean keepsBriefly(AlarmId id) { return keptBriefly.stream().anyMatch(unknown -> unknown.test(id)); }
+    boolean keepsBriefly(AlarmId id) {
+        return keptBriefly.stream().anyMatch(unknown -> unknown.test(id));
+    }
 
-    boolean hasOverflowed() { return hasOverflowed; }
+    boolean hasOverflowed() {
+        return hasOverflowed;
+    }
 }

@@ -1,16 +1,17 @@
 package dev.trimtab.feature.alarms.list;
 
 import dev.trimtab.core.alarm.AlarmId;
-import java.util.ArrayList;
-import java.time.Duration;
 import dev.trimtab.core.alarm.Finding;
-import java.util.HashMap;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** Decides when what one source finds changes its alarms: delays, and the damping of faults that flap. Not thread-safe. */
 final class Debounce {
     /** A fault that is back within this time is the same one: it stays acknowledged, and has to be gone this long to clear again. */
@@ -59,9 +60,10 @@ final class Debounce {
             return Optional.of(again.reopened("It was raised again.", now));
         }
         flapped.put(finding.id(), now);
-        return Optional.of(earlier.isClosed() || finding.severity().isAbove(earlier.severity())
-                ? again.reopened("It was raised again.", now)
-                : again);
+        return Optional.of(
+                earlier.isClosed() || finding.severity().isAbove(earlier.severity())
+                        ? again.reopened("It was raised again.", now)
+                        : again);
     }
 
     private Optional<Alarm> update(Alarm present, Finding finding, Instant now) {

@@ -1,25 +1,27 @@
 package dev.trimtab.feature.alarms.list;
 
+import com.google.common.collect.Comparators;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.stream.Collectors;
-import com.google.common.collect.Comparators;
 import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.TargetId;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.time.Instant;
-import java.lang.management.ManagementFactory;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.Set;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.Targets;
-import java.lang.management.ThreadMXBean;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
 /** Checks one source again and again, with at most a fiftieth of one processor. */
 final class SourceRunner implements Controller {
     private static final int COST_FACTOR = 50;
     /** A check that is slow once, as the first one is, delays no other. */
     private static final Duration BURST = Duration.ofSeconds(10);
+
     private static final Duration PAUSE_MIN = Duration.ofMillis(20);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
     private static final Duration STALE = Duration.ofSeconds(45);
@@ -33,6 +35,7 @@ final class SourceRunner implements Controller {
     private Runnable unwatch = () -> {};
     /** By {@link System#nanoTime}: when the processor time so far is paid off. */
     private long paidAt = System.nanoTime();
+
     private volatile long checkedAt = System.nanoTime();
     private volatile String problem = "has not run yet";
 
@@ -44,16 +47,24 @@ final class SourceRunner implements Controller {
     }
 
     @Override
-    public String name() { return "alarm-sources"; }
+    public String name() {
+        return "alarm-sources";
+    }
 
     @Override
-    public String subject() { return source.name(); }
+    public String subject() {
+        return source.name();
+    }
 
     @Override
-    public boolean isLeaderOnly() { return true; }
+    public boolean isLeaderOnly() {
+        return true;
+    }
 
     @Override
-    public Thread.Builder thread() { return Thread.ofPlatform().daemon(); }
+    public Thread.Builder thread() {
+        return Thread.ofPlatform().daemon();
+    }
 
     @Override
     public void start() {
@@ -67,11 +78,14 @@ final class SourceRunner implements Controller {
     }
 
     @Override
-    public void stop() { unwatch.run(); }
+    public void stop() {
+        unwatch.run();
+    }
 
     /** Why its alarms may be out of date; empty if they are not. */
     Optional<String> unchecked() {
-        boolean isLate = System.nanoTime() - checkedAt > STALE.plus(source.interval()).toNanos();
+        boolean isLate =
+                System.nanoTime() - checkedAt > STALE.plus(source.interval()).toNanos();
         return Optional.of(isLate && problem.isEmpty() ? "is late" : problem)
                 .filter(reason -> !reason.isEmpty())
                 .map(reason -> "The check of " + source.name() + " " + reason + ".");

@@ -2,14 +2,15 @@ package dev.trimtab.feature.alarms.list;
 
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.ArrayList;
 import dev.trimtab.core.controller.Controller;
-import java.time.Duration;
-import java.util.List;
 import dev.trimtab.core.controller.Periodic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /** Runs the sources of all features, and knows whether the list is fresh. Thread-safe. */
 public final class Sources {
     private static final Duration TICK = Duration.ofMillis(500);
@@ -20,7 +21,9 @@ public final class Sources {
     private boolean wasFresh;
 
     public Sources(List<AlarmSource> sources, AlarmList list, AlarmTree tree) {
-        this.runners = sources.stream().map(source -> new SourceRunner(source, list, tree.targets())).toList();
+        this.runners = sources.stream()
+                .map(source -> new SourceRunner(source, list, tree.targets()))
+                .toList();
         this.list = list;
         this.tree = tree;
     }
@@ -53,7 +56,9 @@ public final class Sources {
 
     /** Why the list may lack an alarm, a sentence each; empty while it is fresh. They name nothing that somebody may not see. */
     public List<String> unchecked() {
-        Stream<String> loading = tree.targets().loading().isEmpty() ? Stream.empty() : Stream.of("Models are still being loaded.");
-        return Stream.concat(loading, runners.stream().flatMap(runner -> runner.unchecked().stream())).toList();
+        Stream<String> loading =
+                tree.targets().loading().isEmpty() ? Stream.empty() : Stream.of("Models are still being loaded.");
+        return Stream.concat(loading, runners.stream().flatMap(runner -> runner.unchecked().stream()))
+                .toList();
     }
 }

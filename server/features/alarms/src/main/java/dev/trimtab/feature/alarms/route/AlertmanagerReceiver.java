@@ -1,29 +1,31 @@
 package dev.trimtab.feature.alarms.route;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Comparators;
-import java.time.Duration;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Login;
+import java.net.URI;
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import dev.trimtab.api.rest.http.Json;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
-import dev.trimtab.connections.Login;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.net.URI;
+
 /** Posts alerts to Alertmanager's API, version 2. Their labels are their identity, and they end unless they are repeated. */
-record AlertmanagerReceiver(URI address, Login login, String portal, HttpClients clients, InstantSource clock) implements Receiver {
+record AlertmanagerReceiver(URI address, Login login, String portal, HttpClients clients, InstantSource clock)
+        implements Receiver {
     static final Duration REPEAT = Duration.ofMinutes(1);
     /** Longer than a restart of the server, or Alertmanager would tell people that all is resolved. */
     private static final Duration LIFETIME = Duration.ofMinutes(15);
 
     @Override
-    public int eventsMax() { return 500; }
-
-    
+    public int eventsMax() {
+        return 500;
+    }
 
     @Override
     public void send(List<Notice.Event> events) throws DeliveryException, InterruptedException {
@@ -44,10 +46,22 @@ record AlertmanagerReceiver(URI address, Login login, String portal, HttpClients
 
     private ObjectNode alert(Notice notice, Instant end) {
         ObjectNode alert = Json.object()
-                .put("startsAt", Comparators.min(Instant.parse(notice.since()), end).toString())
+                .put(
+                        "startsAt",
+                        Comparators.min(Instant.parse(notice.since()), end).toString())
                 .put("endsAt", end.toString());
         ObjectNode labels = alert.putObject("labels").put("source", "trimtab");
-        Map.of("alertname", notice.type(), "severity", notice.severity(), "target", notice.target(), "resource", notice.resource(), "qualifier", notice.qualifier())
+        Map.of(
+                        "alertname",
+                        notice.type(),
+                        "severity",
+                        notice.severity(),
+                        "target",
+                        notice.target(),
+                        "resource",
+                        notice.resource(),
+                        "qualifier",
+                        notice.qualifier())
                 .forEach((name, value) -> {
                     if (!value.isEmpty()) {
                         labels.put(name, value);

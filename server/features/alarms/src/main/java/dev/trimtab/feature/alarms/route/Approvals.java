@@ -1,15 +1,15 @@
 package dev.trimtab.feature.alarms.route;
 
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.changerequest.ChangeRequest;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Instance;
 import java.util.List;
 import java.util.Optional;
-import dev.trimtab.api.platform.Platform;
-import dev.trimtab.workflow.State;
 import java.util.stream.Stream;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.api.rest.http.Urls;
-import dev.trimtab.workflow.runtime.Instance;
 
 /** What waits for a person's decision: change requests, proposals of loops, and steps of workflows. */
 final class Approvals {
@@ -23,20 +23,33 @@ final class Approvals {
     }
 
     private static Situation.Approval of(ChangeRequest request) {
-        String text = request.author() + (request.reviewerCommits() ? " proposes a change of " : " asks for approval of a change of ")
-                + String.join(", ", request.targets()) + (request.comment().isEmpty() ? "" : ": " + request.comment());
-        String page = request.reviewerCommits() ? "/loops/" + Urls.encode(request.author()) : "/approvals/" + request.id();
-        return new Situation.Approval(request.targets(), Notice.ofApproval(String.join(",", request.targets()), request.id(), text, page, request.created()));
+        String text = request.author()
+                + (request.reviewerCommits() ? " proposes a change of " : " asks for approval of a change of ")
+                + String.join(", ", request.targets())
+                + (request.comment().isEmpty() ? "" : ": " + request.comment());
+        String page =
+                request.reviewerCommits() ? "/loops/" + Urls.encode(request.author()) : "/approvals/" + request.id();
+        return new Situation.Approval(
+                request.targets(),
+                Notice.ofApproval(String.join(",", request.targets()), request.id(), text, page, request.created()));
     }
 
     private static Optional<Situation.Approval> of(Instance instance) {
         State.Pending pending = instance.state().pending();
-        if (pending == null || instance.state().status() != State.Status.RUNNING || !(pending.effect() instanceof Effect.Approval approval)) {
+        if (pending == null
+                || instance.state().status() != State.Status.RUNNING
+                || !(pending.effect() instanceof Effect.Approval approval)) {
             return Optional.empty();
         }
         String text = "The workflow " + instance.workflow() + " asks " + approval.group() + ": " + approval.question();
         String system = TargetId.SYSTEM.value();
-        return Optional.of(new Situation.Approval(List.of(system),
-                Notice.ofApproval(system, instance.id() + " " + pending.number(), text, "/workflows/" + instance.id(), pending.since())));
+        return Optional.of(new Situation.Approval(
+                List.of(system),
+                Notice.ofApproval(
+                        system,
+                        instance.id() + " " + pending.number(),
+                        text,
+                        "/workflows/" + instance.id(),
+                        pending.since())));
     }
 }

@@ -1,13 +1,14 @@
 package dev.trimtab.feature.alarms.route;
 
+import com.google.common.collect.Lists;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.connections.CredentialsException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import com.google.common.collect.Lists;
 import org.jspecify.annotations.Nullable;
+
 /** The deliveries of one route, with their retries. One round runs at a time; the rest is thread-safe. */
 final class Delivery {
     private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -18,6 +19,7 @@ final class Delivery {
     private int failures;
     /** By {@link System#nanoTime}, which no wrong clock moves. */
     private long nextRound = System.nanoTime();
+
     private long nextRepeat = System.nanoTime();
 
     /**
@@ -39,7 +41,9 @@ final class Delivery {
         this.clock = clock;
     }
 
-    Outcome outcome() { return outcome; }
+    Outcome outcome() {
+        return outcome;
+    }
 
     /** Sends what is due, unless it is too early after a failure or after the last news. */
     void round(Route route, Situation now, Opener opener) throws InterruptedException {
@@ -52,7 +56,7 @@ final class Delivery {
         try {
             Receiver receiver = opener.open();
             for (List<Notice.Event> some : Lists.partition(due, receiver.eventsMax())) {
-                outbox.postpone(some, clock.instant().minus(route.collectFor())); 
+                outbox.postpone(some, clock.instant().minus(route.collectFor()));
                 receiver.send(some);
                 outbox.delivered(some);
             }

@@ -1,22 +1,22 @@
 package dev.trimtab.feature.alarms.route;
 
-import java.util.stream.Collectors;
-import java.net.ConnectException;
-import dev.trimtab.core.alarm.Finding;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import dev.trimtab.connections.Login;
-import java.util.Map;
-import java.util.stream.Stream;
 import com.google.common.base.Throwables;
-import java.net.URI;
+import dev.trimtab.connections.Login;
+import dev.trimtab.core.alarm.Finding;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.net.ConnectException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sends what is new as one mail in plain text.
@@ -29,7 +29,9 @@ record MailReceiver(URI address, JsonNode settings, Login login, String portal) 
 
     /** A flood is one mail, which names the first ones. */
     @Override
-    public int eventsMax() { return 10_000; }
+    public int eventsMax() {
+        return 10_000;
+    }
 
     @Override
     public void send(List<Notice.Event> events) throws DeliveryException {
@@ -50,16 +52,19 @@ record MailReceiver(URI address, JsonNode settings, Login login, String portal) 
             }
         } catch (MessagingException e) {
             Throwable cause = Throwables.getRootCause(e);
-            throw new DeliveryException(address.getAuthority() + (cause instanceof ConnectException
-                    ? " takes no connections"
-                    : " does not take the mail: " + String.valueOf(cause.getMessage()).strip()));
+            throw new DeliveryException(address.getAuthority()
+                    + (cause instanceof ConnectException
+                            ? " takes no connections"
+                            : " does not take the mail: "
+                                    + String.valueOf(cause.getMessage()).strip()));
         }
     }
 
     private Properties properties() {
         String security = settings.path("security").asText();
         var properties = new Properties();
-        properties.put("mail.from", settings.path("from").asText()); // or the Message-ID names the server's user and host
+        properties.put(
+                "mail.from", settings.path("from").asText()); // or the Message-ID names the server's user and host
         Map<String, Object> smtp = Map.of(
                 "host", address.getHost(),
                 "port", address.getPort(),
@@ -72,24 +77,37 @@ record MailReceiver(URI address, JsonNode settings, Login login, String portal) 
                 "ssl.checkserveridentity", true,
                 "socketFactory.fallback", false);
         smtp.forEach((name, value) -> properties.put("mail.smtp." + name, value.toString()));
-        login.tls().ownContext().ifPresent(tls -> properties.put("mail.smtp.ssl.socketFactory", tls.getSocketFactory()));
+        login.tls()
+                .ownContext()
+                .ifPresent(tls -> properties.put("mail.smtp.ssl.socketFactory", tls.getSocketFactory()));
         return properties;
     }
 
     private static String headline(Notice.Event event) {
         Notice notice = event.notice();
         boolean isRaised = notice.subject().equals(Notice.ALARM) && !event.isEnd();
-        return (isRaised ? notice.severity() : event.type().replace("alarm.", "").replace('.', ' ')) + ": " + notice.text();
+        return (isRaised
+                        ? notice.severity()
+                        : event.type().replace("alarm.", "").replace('.', ' ')) + ": " + notice.text();
     }
 
     private String text(List<Notice.Event> events) {
         String told = events.stream().limit(TOLD_MAX).map(this::paragraph).collect(Collectors.joining("\n"));
-        return events.size() > TOLD_MAX ? told + "\n" + (events.size() - TOLD_MAX) + " more are in the portal.\n" : told;
+        return events.size() > TOLD_MAX
+                ? told + "\n" + (events.size() - TOLD_MAX) + " more are in the portal.\n"
+                : told;
     }
 
     private String paragraph(Notice.Event event) {
         Notice notice = event.notice();
-        Stream<String> details = Stream.of(notice.resource(), "since " + notice.since(), event.isEnd() ? "" : notice.advice(), notice.link(portal));
-        return headline(event) + "\n" + details.filter(line -> !line.isEmpty()).map(line -> "  " + line + "\n").collect(Collectors.joining());
+        Stream<String> details = Stream.of(
+                notice.resource(),
+                "since " + notice.since(),
+                event.isEnd() ? "" : notice.advice(),
+                notice.link(portal));
+        return headline(event) + "\n"
+                + details.filter(line -> !line.isEmpty())
+                        .map(line -> "  " + line + "\n")
+                        .collect(Collectors.joining());
     }
 }

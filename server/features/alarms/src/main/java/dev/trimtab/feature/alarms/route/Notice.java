@@ -1,13 +1,14 @@
 package dev.trimtab.feature.alarms.route;
 
-import dev.trimtab.feature.alarms.list.Alarm;
+import com.google.common.hash.Hashing;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Finding;
-import com.google.common.hash.Hashing;
+import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
-import dev.trimtab.model.TargetId;
+
 /**
  * An alarm or a waiting approval, as receivers are told of it. Its members are stored as JSON under these names.
  *
@@ -16,23 +17,55 @@ import dev.trimtab.model.TargetId;
  * @param page of the portal
  * @param since as in RFC 3339
  */
-record Notice(String subject, String target, String resource, String type, String qualifier, String severity, String text, String advice, String page, String since) {
+record Notice(
+        String subject,
+        String target,
+        String resource,
+        String type,
+        String qualifier,
+        String severity,
+        String text,
+        String advice,
+        String page,
+        String since) {
     static final String ALARM = "alarm";
     private static final int TEXT_MAX = 1024;
 
     /** What has happened to a notice; {@code before} is what the receiver has been told, null for nothing. */
     record Event(String type, Notice notice, @Nullable Notice before, boolean isEnd) {
         /** The same for each retry. */
-        String id() { return digest(type + " " + notice.id() + " " + notice.severity + " " + notice.since); }
+        String id() {
+            return digest(type + " " + notice.id() + " " + notice.severity + " " + notice.since);
+        }
     }
 
     static Notice of(Alarm alarm, String advice) {
         AlarmId id = alarm.id();
-        return new Notice(ALARM, id.target().value(), id.resource().toString(), id.type(), id.qualifier(), alarm.severity().word(), alarm.text(), advice, alarm.page(), alarm.raised().toString());
+        return new Notice(
+                ALARM,
+                id.target().value(),
+                id.resource().toString(),
+                id.type(),
+                id.qualifier(),
+                alarm.severity().word(),
+                alarm.text(),
+                advice,
+                alarm.page(),
+                alarm.raised().toString());
     }
 
     static Notice ofApproval(String target, String id, String text, String page, Instant since) {
-        return new Notice("approval", target, "", "approval-waiting", id, "info", Finding.printable(text, TEXT_MAX), "Approve or reject it.", page, since.toString());
+        return new Notice(
+                "approval",
+                target,
+                "",
+                "approval-waiting",
+                id,
+                "info",
+                Finding.printable(text, TEXT_MAX),
+                "Approve or reject it.",
+                page,
+                since.toString());
     }
 
     static Notice ofTest(String route, String by, Instant now) {
@@ -40,10 +73,19 @@ record Notice(String subject, String target, String resource, String type, Strin
         return new Notice("test", TargetId.SYSTEM.value(), "", "test", route, "info", text, "", "/", now.toString());
     }
 
-    String id() { return digest(subject + "\n" + resource + "\n" + type + "\n" + qualifier); }
+    String id() {
+        return digest(subject + "\n" + resource + "\n" + type + "\n" + qualifier);
+    }
 
     /** Empty without the portal's URL. */
-    String link(String portal) { return portal.isEmpty() ? "" : portal + page; }
+    String link(String portal) {
+        return portal.isEmpty() ? "" : portal + page;
+    }
 
-    static String digest(String text) { return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString().substring(0, 24); }
+    static String digest(String text) {
+        return Hashing.sha256()
+                .hashString(text, StandardCharsets.UTF_8)
+                .toString()
+                .substring(0, 24);
+    }
 }

@@ -1,20 +1,21 @@
 package dev.trimtab.feature.alarms.route;
 
-import java.util.ArrayList;
-import dev.trimtab.core.store.Codec;
-import java.time.Duration;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
-import com.google.common.collect.Lists;
-import java.util.Map;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
+import com.google.common.collect.Lists;
+import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
-import java.util.stream.Stream;
 import dev.trimtab.core.store.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * What one route has told its receiver, and what it still has to. The news are the difference between that and how things are now, so
  * nothing queues up while a receiver is away, and a new leader goes on where the last one stopped. For one thread at a time.
@@ -47,13 +48,19 @@ final class Outbox {
         List<Notice.Event> events = new ArrayList<>();
         for (Notice notice : now.news()) {
             if (!sent.containsKey(notice.id())) {
-                events.add(new Notice.Event(notice.subject().equals(Notice.ALARM) ? "alarm.raised" : "approval.waiting", notice, null, false));
+                events.add(new Notice.Event(
+                        notice.subject().equals(Notice.ALARM) ? "alarm.raised" : "approval.waiting",
+                        notice,
+                        null,
+                        false));
             }
         }
         sent.forEach((id, told) -> {
             Notice present = now.lasting().get(id);
             if (present == null) {
-                String end = told.subject().equals(Notice.ALARM) ? "alarm." + now.ends().getOrDefault(id, "cleared") : "approval.ended";
+                String end = told.subject().equals(Notice.ALARM)
+                        ? "alarm." + now.ends().getOrDefault(id, "cleared")
+                        : "approval.ended";
                 events.add(new Notice.Event(end, told, told, true));
             } else if (!present.severity().equals(told.severity())) {
                 events.add(new Notice.Event("alarm.changed", present, told, false));
@@ -70,13 +77,16 @@ final class Outbox {
                 .toList();
     }
 
-    private static String key(Notice.Event event) { return event.type() + event.notice().id(); }
+    private static String key(Notice.Event event) {
+        return event.type() + event.notice().id();
+    }
 
     /** All that has been told and lasts, with the text of now. */
     List<Notice.Event> repeated(Situation now) {
         return sent.entrySet().stream()
                 .flatMap(told -> Stream.ofNullable(now.lasting().get(told.getKey()))
-                        .filter(present -> present.severity().equals(told.getValue().severity())))
+                        .filter(present ->
+                                present.severity().equals(told.getValue().severity())))
                 .map(notice -> new Notice.Event("alarm.raised", notice, notice, false))
                 .toList();
     }

@@ -1,25 +1,26 @@
 package dev.trimtab.feature.alarms.route;
 
-import dev.trimtab.core.target.AdapterAccess;
-import dev.trimtab.southbound.adapter.AdapterHost;
-import dev.trimtab.feature.alarms.list.AlarmTree;
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import java.util.stream.Collectors;
-import dev.trimtab.connections.CredentialSource;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.target.AdapterAccess;
+import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.core.alarm.Resource;
-import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import java.util.stream.Stream;
 import dev.trimtab.model.TargetId;
-import java.util.TreeSet;
+import dev.trimtab.southbound.adapter.AdapterHost;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * An entry of {@code /system/alarms/route}.
  *
@@ -27,9 +28,19 @@ import java.net.URISyntaxException;
  * @param kind {@code alertmanager}, {@code webhook} or {@code mail}
  * @param receiver the container of that name
  */
-public record Route(String name, Set<String> targets, Severity minSeverity, boolean approvals, Duration collectFor, String kind, JsonNode receiver) {
+public record Route(
+        String name,
+        Set<String> targets,
+        Severity minSeverity,
+        boolean approvals,
+        Duration collectFor,
+        String kind,
+        JsonNode receiver) {
     public static Route parse(JsonNode json) {
-        String kind = Stream.of("alertmanager", "webhook", "mail").filter(json::has).findFirst().orElseThrow();
+        String kind = Stream.of("alertmanager", "webhook", "mail")
+                .filter(json::has)
+                .findFirst()
+                .orElseThrow();
         return new Route(
                 json.path("name").asText(),
                 json.path("target").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
@@ -40,11 +51,17 @@ public record Route(String name, Set<String> targets, Severity minSeverity, bool
                 json.path(kind));
     }
 
-    public Path path() { return AlarmTree.ALARMS.child(new PathElement("route", Map.of("name", name))); }
+    public Path path() {
+        return AlarmTree.ALARMS.child(new PathElement("route", Map.of("name", name)));
+    }
 
-    Resource resource() { return Resource.of(TargetId.SYSTEM, path()); }
+    Resource resource() {
+        return Resource.of(TargetId.SYSTEM, path());
+    }
 
-    boolean isAbout(String target) { return targets.isEmpty() || targets.contains(target); }
+    boolean isAbout(String target) {
+        return targets.isEmpty() || targets.contains(target);
+    }
 
     /**
      * Where it sends to.
@@ -53,7 +70,8 @@ public record Route(String name, Set<String> targets, Severity minSeverity, bool
      */
     public URI address(List<String> hosts) throws DeliveryException {
         String text = kind.equals("mail")
-                ? "smtp://" + receiver.path("server").asText() + ":" + receiver.path("port").asInt()
+                ? "smtp://" + receiver.path("server").asText() + ":"
+                        + receiver.path("port").asInt()
                 : receiver.path("url").asText();
         try {
             var address = new URI(text);
@@ -61,7 +79,8 @@ public record Route(String name, Set<String> targets, Severity minSeverity, bool
                 throw new DeliveryException("its address has no valid host name");
             }
             try {
-                AdapterHost.access(new AdapterAccess(hosts, List.of(), List.of()), CredentialSource.NONE).requireHost(address);
+                AdapterHost.access(new AdapterAccess(hosts, List.of(), List.of()), CredentialSource.NONE)
+                        .requireHost(address);
             } catch (BackendRefusedException _) {
                 throw new DeliveryException(address.getAuthority() + " is not allowed: add it to /system/alarms/host");
             }
@@ -73,7 +92,9 @@ public record Route(String name, Set<String> targets, Severity minSeverity, bool
 
     /** Stands for who is told. Another receiver has been told nothing yet. */
     String audience() {
-        String who = kind + " " + receiver.path("url") + " " + new TreeSet<>(receiver.path("to").valueStream().map(JsonNode::asText).toList());
+        String who = kind + " " + receiver.path("url") + " "
+                + new TreeSet<>(
+                        receiver.path("to").valueStream().map(JsonNode::asText).toList());
         return name + "/" + Notice.digest(who);
     }
 }

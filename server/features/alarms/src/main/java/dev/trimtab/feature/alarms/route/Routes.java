@@ -1,51 +1,53 @@
 package dev.trimtab.feature.alarms.route;
 
-import dev.trimtab.feature.alarms.list.Alarm;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.Login;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.ArrayList;
-import java.time.temporal.ChronoUnit;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.trimtab.core.controller.Controller;
-import java.time.Duration;
-import dev.trimtab.engine.tree.Edit;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
-import java.util.function.Function;
-import java.util.concurrent.Future;
-import java.util.HashMap;
-import dev.trimtab.connections.HttpClients;
-import dev.trimtab.api.rest.http.Json;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import dev.trimtab.connections.Login;
-import java.util.Map;
-import com.google.common.collect.Maps;
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
-import dev.trimtab.model.PathElement;
-import dev.trimtab.core.controller.Periodic;
-import dev.trimtab.api.platform.Platform;
-import dev.trimtab.core.authz.Principal;
-import java.util.Set;
-import com.google.common.collect.Sets;
 import dev.trimtab.core.alarm.Severity;
-import java.util.function.Supplier;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Runs the routes, each by itself, so that a receiver that hangs delays no other. A route that fails is an alarm. Thread-safe. */
 public final class Routes implements AlarmSource, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Routes.class);
     private static final AlarmType FAILED = new AlarmType(
-            "delivery-failed", "Check the receiver, and test the route. People may have missed alarms that came and went meanwhile.");
+            "delivery-failed",
+            "Check the receiver, and test the route. People may have missed alarms that came and went meanwhile.");
     private static final int ERROR_MAX = 1024;
 
     private final Platform platform;
@@ -54,6 +56,7 @@ public final class Routes implements AlarmSource, AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     /** By audience. */
     private final Map<String, Delivery> deliveries = new ConcurrentHashMap<>();
+
     private final Map<String, Future<?>> rounds = new HashMap<>();
     private final Map<Route, Situation> situations = new HashMap<>();
     private List<Object> situationsOf = List.of();
@@ -78,12 +81,15 @@ public final class Routes implements AlarmSource, AutoCloseable {
         if (!now.routes().equals(known)) {
             Set<String> audiences = now.routes().stream().map(Route::audience).collect(Collectors.toSet());
             deliveries.keySet().retainAll(audiences);
-            Maps.filterKeys(rounds, audience -> !audiences.contains(audience)).values().forEach(round -> round.cancel(true));
+            Maps.filterKeys(rounds, audience -> !audiences.contains(audience))
+                    .values()
+                    .forEach(round -> round.cancel(true));
             rounds.keySet().retainAll(audiences);
             Outbox.retain(platform.store(), now.routes());
             known = now.routes();
         }
-        List<Situation.Approval> approvals = now.routes().stream().anyMatch(Route::approvals) ? Approvals.waiting(platform) : List.of();
+        List<Situation.Approval> approvals =
+                now.routes().stream().anyMatch(Route::approvals) ? Approvals.waiting(platform) : List.of();
         List<Object> present = List.of(now.routes(), alarms, approvals);
         if (!present.equals(situationsOf)) {
             situations.clear();
@@ -92,7 +98,8 @@ public final class Routes implements AlarmSource, AutoCloseable {
         for (Route route : now.routes()) {
             Future<?> last = rounds.get(route.audience());
             if (last == null || last.isDone()) {
-                Situation situation = situations.computeIfAbsent(route, _ -> Situation.of(route, alarms, approvals, advice));
+                Situation situation =
+                        situations.computeIfAbsent(route, _ -> Situation.of(route, alarms, approvals, advice));
                 Delivery delivery = delivery(route);
                 rounds.put(route.audience(), threads.submit(() -> round(delivery, route, situation, now)));
             }
@@ -112,16 +119,20 @@ public final class Routes implements AlarmSource, AutoCloseable {
     }
 
     private Delivery delivery(Route route) {
-        return deliveries.computeIfAbsent(route.audience(), _ -> new Delivery(new Outbox(platform.store(), route), platform.clock()));
+        return deliveries.computeIfAbsent(
+                route.audience(), _ -> new Delivery(new Outbox(platform.store(), route), platform.clock()));
     }
 
     private Receiver receiver(Route route, Settings now) throws DeliveryException {
         URI address = route.address(now.hosts());
         String credentials = route.receiver().path("credentials").asText();
         if (route.kind().equals("webhook")) {
-            return new WebhookReceiver(address, platform.logins().named(credentials), now.portal(), clients, platform.clock());
+            return new WebhookReceiver(
+                    address, platform.logins().named(credentials), now.portal(), clients, platform.clock());
         }
-        Login login = credentials.isEmpty() ? Login.ANONYMOUS : Login.of(platform.logins().named(credentials));
+        Login login = credentials.isEmpty()
+                ? Login.ANONYMOUS
+                : Login.of(platform.logins().named(credentials));
         return route.kind().equals("mail")
                 ? new MailReceiver(address, route.receiver(), login, now.portal())
                 : new AlertmanagerReceiver(address, login, now.portal(), clients, platform.clock());
@@ -135,15 +146,19 @@ public final class Routes implements AlarmSource, AutoCloseable {
             outcomes.put(route.name(), outcome);
             if (!outcome.equals(shown.get(route.name()))) {
                 ObjectNode state = Json.object();
-                Optional.ofNullable(outcome.success()).ifPresent(time -> state.put("last-success", time.truncatedTo(ChronoUnit.SECONDS).toString()));
+                Optional.ofNullable(outcome.success())
+                        .ifPresent(time -> state.put(
+                                "last-success",
+                                time.truncatedTo(ChronoUnit.SECONDS).toString()));
                 if (!outcome.error().isEmpty()) {
                     state.put("last-error", Finding.printable(outcome.error(), ERROR_MAX));
                 }
                 edits.add(new Edit.Put(route.path().child("state"), state.toString(), null));
             }
         }
-        Sets.difference(shown.keySet(), outcomes.keySet()).forEach(gone ->
-                edits.add(new Edit.Delete(AlarmTree.ALARMS.child(new PathElement("route", Map.of("name", gone))), "{}")));
+        Sets.difference(shown.keySet(), outcomes.keySet())
+                .forEach(gone -> edits.add(
+                        new Edit.Delete(AlarmTree.ALARMS.child(new PathElement("route", Map.of("name", gone))), "{}")));
         if (!edits.isEmpty()) {
             platform.targets().report(TargetId.SYSTEM, edits, platform.clock().instant());
         }
@@ -157,9 +172,12 @@ public final class Routes implements AlarmSource, AutoCloseable {
      */
     public String test(String name, Principal by) throws InterruptedException {
         Settings now = settings.get();
-        Route route = now.routes().stream().filter(one -> one.name().equals(name)).findFirst()
+        Route route = now.routes().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("there is no route " + name).asException());
-        String error = delivery(route).test(Notice.ofTest(name, by.subject(), platform.clock().instant()), () -> receiver(route, now));
+        String error = delivery(route)
+                .test(Notice.ofTest(name, by.subject(), platform.clock().instant()), () -> receiver(route, now));
         if (!error.isEmpty()) {
             throw new Failure.FailedPrecondition("the test was not delivered: " + error).asException();
         }
@@ -167,10 +185,14 @@ public final class Routes implements AlarmSource, AutoCloseable {
     }
 
     @Override
-    public String name() { return "routes"; }
+    public String name() {
+        return "routes";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(FAILED); }
+    public List<AlarmType> types() {
+        return List.of(FAILED);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -178,7 +200,8 @@ public final class Routes implements AlarmSource, AutoCloseable {
             AlarmId id = FAILED.at(route.resource());
             Delivery.Outcome outcome = delivery(route).outcome();
             if (!outcome.error().isEmpty()) {
-                findings.raise(new Finding(id, Severity.MAJOR, "The route " + route.name() + " cannot deliver: " + outcome.error()));
+                findings.raise(new Finding(
+                        id, Severity.MAJOR, "The route " + route.name() + " cannot deliver: " + outcome.error()));
             } else if (outcome.success() == null) {
                 findings.keep(id::equals);
             }

@@ -1,13 +1,14 @@
 package dev.trimtab.feature.alarms.route;
 
+import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
 import java.util.ArrayList;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.core.alarm.Resource;
+import java.util.function.Function;
+
 /**
  * How things are for one route.
  *
@@ -21,7 +22,8 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
 
     /** A route is also told that it has failed itself: retrying that is how it finds out that it works again. */
     static Situation of(Route route, List<Alarm> alarms, List<Approval> approvals, Function<String, String> advice) {
-        Function<Alarm, Notice> notice = alarm -> Notice.of(alarm, advice.apply(alarm.id().type()));
+        Function<Alarm, Notice> notice =
+                alarm -> Notice.of(alarm, advice.apply(alarm.id().type()));
         Resource itself = route.resource();
         var now = new Situation(new ArrayList<>(), new HashMap<>(), new HashMap<>());
         List<Alarm> severe = new ArrayList<>();
@@ -38,7 +40,11 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
                 severe.add(alarm);
             }
         }
-        AlarmGroup.of(severe).stream().map(AlarmGroup::top).filter(Alarm::needsSomebody).map(notice).forEach(now.news::add);
+        AlarmGroup.of(severe).stream()
+                .map(AlarmGroup::top)
+                .filter(Alarm::needsSomebody)
+                .map(notice)
+                .forEach(now.news::add);
         for (Approval approval : approvals) {
             if (route.approvals() && approval.targets().stream().allMatch(route::isAbout)) {
                 now.news.add(approval.notice());

@@ -1,26 +1,29 @@
 package dev.trimtab.feature.alarms.route;
 
-import java.util.Base64;
-import dev.trimtab.connections.HttpClients;
-import java.net.http.HttpRequest;
-import java.time.Instant;
-import java.time.InstantSource;
-import dev.trimtab.api.rest.http.Json;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.net.URI;
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.HttpClients;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
 
 /** Posts one signed event at a time. Source: Standard Webhooks 1.0. */
-record WebhookReceiver(URI address, Credentials credentials, String portal, HttpClients clients, InstantSource clock) implements Receiver {
+record WebhookReceiver(URI address, Credentials credentials, String portal, HttpClients clients, InstantSource clock)
+        implements Receiver {
     private static final int KEY_BYTES_MIN = 24;
     private static final int KEY_BYTES_MAX = 64;
 
     @Override
-    public int eventsMax() { return 1; }
+    public int eventsMax() {
+        return 1;
+    }
 
     @Override
     public void send(List<Notice.Event> events) throws DeliveryException, InterruptedException {
@@ -61,7 +64,8 @@ record WebhookReceiver(URI address, Credentials credentials, String portal, Http
             }
             return new Webhook(key).sign(id, time.getEpochSecond(), body);
         } catch (IllegalArgumentException | EmptyWebhookSecretException | WebhookSigningException _) {
-            throw new DeliveryException("the file secret of the credentials '" + credentials.name() + "' is not whsec_ and 24 to 64 bytes in Base64");
+            throw new DeliveryException("the file secret of the credentials '" + credentials.name()
+                    + "' is not whsec_ and 24 to 64 bytes in Base64");
         }
     }
 }

@@ -1,29 +1,31 @@
 package dev.trimtab.feature.alarms.site;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.feature.alarms.source.TargetCache;
+import dev.trimtab.model.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
 import java.util.function.Supplier;
-import com.google.common.base.Suppliers;
-import dev.trimtab.feature.alarms.source.TargetCache;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
+import java.util.stream.Collectors;
+
 /** Devices that should be connected and are not. */
 public final class DeviceAlarms implements AlarmSource {
     private static final AlarmType DISCONNECTED = new AlarmType(
-            "device-disconnected", "Check the device, its SIM card and its cell. If it is away on purpose, disable it in its group.");
+            "device-disconnected",
+            "Check the device, its SIM card and its cell. If it is away on purpose, disable it in its group.");
 
     private final Targets targets;
     private final Supplier<NetworkSettings> settings;
@@ -35,10 +37,14 @@ public final class DeviceAlarms implements AlarmSource {
     }
 
     @Override
-    public String name() { return "devices"; }
+    public String name() {
+        return "devices";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(DISCONNECTED); }
+    public List<AlarmType> types() {
+        return List.of(DISCONNECTED);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -46,7 +52,10 @@ public final class DeviceAlarms implements AlarmSource {
         if (now.expectedDevices().equals("none")) {
             return;
         }
-        found.of(targets.all(), view -> List.of(view.snapshot().transaction(), view.reported(), now), view -> absent(view, now))
+        found.of(
+                        targets.all(),
+                        view -> List.of(view.snapshot().transaction(), view.reported(), now),
+                        view -> absent(view, now))
                 .forEach(some -> some.forEach(findings::raise));
         Map<Resource, Set<String>> unknown = new HashMap<>();
         findings.keep(id -> {
@@ -67,8 +76,10 @@ public final class DeviceAlarms implements AlarmSource {
                 if (state.text("connected").equals("No")
                         && (!last.isEmpty() || settings.expectedDevices().equals("all"))
                         && expected.get().contains(id)) {
-                    String text = "The device " + id + " at " + site.name() + (last.isEmpty() ? " has not connected" : " is not connected since " + last);
-                    absent.add(new Finding(DISCONNECTED.at(site.entry("device", id)), Severity.WARNING, text).after(settings.deviceAbsentAfter()));
+                    String text = "The device " + id + " at " + site.name()
+                            + (last.isEmpty() ? " has not connected" : " is not connected since " + last);
+                    absent.add(new Finding(DISCONNECTED.at(site.entry("device", id)), Severity.WARNING, text)
+                            .after(settings.deviceAbsentAfter()));
                 }
             }
         }
@@ -78,7 +89,10 @@ public final class DeviceAlarms implements AlarmSource {
     /** The devices whose alarms stay: their core does not tell whether they are connected. */
     private Set<String> untold(Resource place) {
         Set<String> devices = new HashSet<>();
-        targets.findLoaded(place.target()).filter(_ -> !targets.backends(place.target()).isEmpty()).stream()
+        targets
+                .findLoaded(place.target())
+                .filter(_ -> !targets.backends(place.target()).isEmpty())
+                .stream()
                 .flatMap(view -> Site.of(view).stream())
                 .filter(site -> site.resource().equals(place))
                 .forEach(site -> {
@@ -97,7 +111,8 @@ public final class DeviceAlarms implements AlarmSource {
         return site.servedGroups().stream()
                 .flatMap(Site::members)
                 .filter(id -> {
-                    DataNode card = cards.get(devices.getOrDefault(id, DataNode.MISSING).text("sim-card"));
+                    DataNode card =
+                            cards.get(devices.getOrDefault(id, DataNode.MISSING).text("sim-card"));
                     return card != null && Site.isEnabled(card);
                 })
                 .collect(Collectors.toSet());

@@ -1,10 +1,16 @@
 package dev.trimtab.feature.alarms.site;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+
 /** {@code /system/alarms/network}. */
 public record NetworkSettings(
-        String expectedDevices, Duration deviceAbsentAfter, Duration probeInterval, Duration probeSilentAfter, Duration probeFailingAfter, int poolFullAt) {
+        String expectedDevices,
+        Duration deviceAbsentAfter,
+        Duration probeInterval,
+        Duration probeSilentAfter,
+        Duration probeFailingAfter,
+        int poolFullAt) {
     /** The defaults are the model's, for a configuration that has nothing about alarms. */
     public static NetworkSettings parse(JsonNode json) {
         return new NetworkSettings(

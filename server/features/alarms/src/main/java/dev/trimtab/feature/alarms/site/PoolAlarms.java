@@ -2,20 +2,21 @@ package dev.trimtab.feature.alarms.site;
 
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.ArrayList;
-import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.feature.alarms.source.TargetCache;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
 import java.util.function.Supplier;
-import dev.trimtab.feature.alarms.source.TargetCache;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
+
 /** Pools of addresses that are nearly full: the IP domains of sites, and the prefixes that any model allocates from. */
 public final class PoolAlarms implements AlarmSource {
     private static final AlarmType FULL = new AlarmType("pool-nearly-full", "Enlarge the subnet, or add another one.");
@@ -30,10 +31,14 @@ public final class PoolAlarms implements AlarmSource {
     }
 
     @Override
-    public String name() { return "pools"; }
+    public String name() {
+        return "pools";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(FULL); }
+    public List<AlarmType> types() {
+        return List.of(FULL);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -46,16 +51,20 @@ public final class PoolAlarms implements AlarmSource {
         List<Finding> full = new ArrayList<>();
         for (Site site : Site.of(view)) {
             Map<String, Set<String>> devices = new HashMap<>();
-            site.servedGroups().forEach(group -> Site.members(group)
-                    .forEach(devices.computeIfAbsent(group.text("ip-domain"), _ -> new HashSet<>())::add));
+            site.servedGroups()
+                    .forEach(group -> Site.members(group)
+                            .forEach(devices.computeIfAbsent(group.text("ip-domain"), _ -> new HashSet<>())::add));
             for (DataNode domain : site.config().entries("ip-domain")) {
                 String id = domain.text("ip-domain-id");
                 String subnet = domain.text("subnet");
                 long size = Math.max(1, (1L << (32 - Integer.parseInt(subnet.substring(subnet.indexOf('/') + 1)))) - 2);
                 int used = devices.getOrDefault(id, Set.of()).size();
                 if (used > 0 && used * 100L >= size * fullAt) {
-                    full.add(new Finding(FULL.at(site.entry("ip-domain", id)), used > size ? Severity.MAJOR : Severity.MINOR,
-                            "The IP domain " + id + " at " + site.name() + " has " + size + " addresses for " + used + " devices"));
+                    full.add(new Finding(
+                            FULL.at(site.entry("ip-domain", id)),
+                            used > size ? Severity.MAJOR : Severity.MINOR,
+                            "The IP domain " + id + " at " + site.name() + " has " + size + " addresses for " + used
+                                    + " devices"));
                 }
             }
         }

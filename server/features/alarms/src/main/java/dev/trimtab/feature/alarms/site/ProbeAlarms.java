@@ -1,46 +1,51 @@
 package dev.trimtab.feature.alarms.site;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.Access;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.api.metrics.Prometheus;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import java.util.concurrent.CompletableFuture;
-import dev.trimtab.connections.CredentialSource;
-import dev.trimtab.core.read.DataNode;
-import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.HashSet;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.trimtab.model.PathElement;
-import dev.trimtab.api.metrics.Prometheus;
-import dev.trimtab.core.alarm.Resource;
-import java.util.concurrent.Semaphore;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.Targets;
-import java.net.URI;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** The probes of sites: each {@code monitoring/edge-device} reports its end-to-end tests to the site's Prometheus. */
 public final class ProbeAlarms implements AlarmSource, AutoCloseable {
-    private static final AlarmType FAILING = new AlarmType("probe-failing", "A phone at the site cannot use the network. Check cells, user plane and core.");
-    private static final AlarmType SILENT = new AlarmType("probe-silent", "Check the probe, the site's Prometheus, and that adapter-access lists its host.");
-    private static final String QUERY = "{__name__=~\"aetheredge_(e2e_tests_ok|e2e_tests_down|in_maintenance_window|connect_test_ok|last_update)\"}";
+    private static final AlarmType FAILING = new AlarmType(
+            "probe-failing", "A phone at the site cannot use the network. Check cells, user plane and core.");
+    private static final AlarmType SILENT = new AlarmType(
+            "probe-silent", "Check the probe, the site's Prometheus, and that adapter-access lists its host.");
+    private static final String QUERY =
+            "{__name__=~\"aetheredge_(e2e_tests_ok|e2e_tests_down|in_maintenance_window|connect_test_ok|last_update)\"}";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** An older probe tells when it has tested last, and its series stay when it stops. */
     private static final Duration LAST_UPDATE_MAX = Duration.ofMinutes(5);
+
     private static final int POLLS_AT_ONCE = 256;
 
     private final Targets targets;
@@ -63,15 +68,26 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
      * @param gauges of each probe, by their names without the prefix
      */
     private record Answer(boolean isAsked, String problem, Map<String, Map<String, Double>> gauges) {
-        static Answer none(boolean isAsked, String problem) { return new Answer(isAsked, problem, Map.of()); }
+        static Answer none(boolean isAsked, String problem) {
+            return new Answer(isAsked, problem, Map.of());
+        }
     }
 
     /** The newest poll, which may be under way, and the answer before it. */
-    private record Poll(Instant started, CompletableFuture<Answer> answer, @Nullable Answer before) {
-        @Nullable Answer newest() { return answer.isDone() ? answer.join() : before; }
+    private record Poll(
+            Instant started,
+            CompletableFuture<Answer> answer,
+            @Nullable Answer before) {
+        @Nullable Answer newest() {
+            return answer.isDone() ? answer.join() : before;
+        }
     }
 
-    public ProbeAlarms(Targets targets, Supplier<NetworkSettings> settings, Function<TargetId, Access> access, InstantSource clock) {
+    public ProbeAlarms(
+            Targets targets,
+            Supplier<NetworkSettings> settings,
+            Function<TargetId, Access> access,
+            InstantSource clock) {
         this.targets = targets;
         this.settings = settings;
         this.access = access;
@@ -79,13 +95,19 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
     }
 
     @Override
-    public String name() { return "probes"; }
+    public String name() {
+        return "probes";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(FAILING, SILENT); }
+    public List<AlarmType> types() {
+        return List.of(FAILING, SILENT);
+    }
 
     /** Whether a probe of a site works; empty if nothing is known of any, or they are in maintenance. */
-    Optional<Boolean> works(Site site) { return Optional.ofNullable(working.get(site.resource())); }
+    Optional<Boolean> works(Site site) {
+        return Optional.ofNullable(working.get(site.resource()));
+    }
 
     @Override
     public void check(Findings findings) {
@@ -106,7 +128,9 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
 
     /** Gives whether the probe works. */
     private Optional<Boolean> judge(Site site, String id, @Nullable Answer answer, Findings findings) {
-        Resource probe = Resource.of(site.target(), site.path().child("monitoring").child(new PathElement("edge-device", Map.of("edge-device-id", id))));
+        Resource probe = Resource.of(
+                site.target(),
+                site.path().child("monitoring").child(new PathElement("edge-device", Map.of("edge-device-id", id))));
         if (answer == null) {
             findings.keep(alarm -> alarm.resource().equals(probe));
             return Optional.empty();
@@ -118,7 +142,10 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
         }
         String silence = answer.problem().isEmpty() ? silence(gauges) : answer.problem();
         if (!silence.isEmpty()) {
-            findings.raise(new Finding(SILENT.at(probe), answer.isAsked() ? Severity.MAJOR : Severity.WARNING, subject + " is silent: " + silence)
+            findings.raise(new Finding(
+                            SILENT.at(probe),
+                            answer.isAsked() ? Severity.MAJOR : Severity.WARNING,
+                            subject + " is silent: " + silence)
                     .after(settings.get().probeSilentAfter()));
             findings.keep(alarm -> alarm.equals(FAILING.at(probe)) && !findings.isRaised(SILENT.at(probe)));
             return answer.isAsked() ? Optional.of(false) : Optional.empty();
@@ -126,7 +153,8 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
         boolean works = gauges.getOrDefault("e2e_tests_down", 0.0) == 0
                 && gauges.getOrDefault("e2e_tests_ok", gauges.getOrDefault("connect_test_ok", 1.0)) > 0;
         if (!works) {
-            findings.raise(new Finding(FAILING.at(probe), Severity.MAJOR, subject + " fails its end-to-end tests").after(settings.get().probeFailingAfter()));
+            findings.raise(new Finding(FAILING.at(probe), Severity.MAJOR, subject + " fails its end-to-end tests")
+                    .after(settings.get().probeFailingAfter()));
         }
         return Optional.of(works);
     }
@@ -135,7 +163,9 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
         if (Stream.of("e2e_tests_ok", "e2e_tests_down", "connect_test_ok").noneMatch(gauges::containsKey)) {
             return "Prometheus has no result with its name";
         }
-        Instant last = Optional.ofNullable(gauges.get("last_update")).map(seconds -> Instant.ofEpochSecond(Math.clamp(seconds.longValue(), 0, Integer.MAX_VALUE * 10L))).orElse(clock.instant());
+        Instant last = Optional.ofNullable(gauges.get("last_update"))
+                .map(seconds -> Instant.ofEpochSecond(Math.clamp(seconds.longValue(), 0, Integer.MAX_VALUE * 10L)))
+                .orElse(clock.instant());
         return last.plus(LAST_UPDATE_MAX).isBefore(clock.instant()) ? "its last result is of " + last : "";
     }
 
@@ -143,8 +173,16 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
     private @Nullable Answer answer(Place place) {
         Poll last = lastPolls.get(place);
         Instant now = clock.instant();
-        if (last == null || (last.answer().isDone() && Duration.between(last.started(), now).abs().compareTo(settings.get().probeInterval()) >= 0)) {
-            last = new Poll(now, CompletableFuture.supplyAsync(() -> poll(place), threads), last == null ? null : last.newest());
+        if (last == null
+                || (last.answer().isDone()
+                        && Duration.between(last.started(), now)
+                                        .abs()
+                                        .compareTo(settings.get().probeInterval())
+                                >= 0)) {
+            last = new Poll(
+                    now,
+                    CompletableFuture.supplyAsync(() -> poll(place), threads),
+                    last == null ? null : last.newest());
             lastPolls.put(place, last);
         }
         return last.newest();

@@ -1,22 +1,25 @@
 package dev.trimtab.feature.alarms.site;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.core.read.DataNode;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
 import dev.trimtab.core.alarm.Resource;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.trimtab.model.TargetId;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** One site of a target with the model {@code aether}, in any version, with what is reported of it. */
 record Site(TargetId target, Path path, DataNode config, DataNode state) {
-    static List<Site> all(Targets targets) { return targets.all().stream().flatMap(view -> of(view).stream()).toList(); }
+    static List<Site> all(Targets targets) {
+        return targets.all().stream().flatMap(view -> of(view).stream()).toList();
+    }
 
     static List<Site> of(TargetView view) {
         if (!view.model().id().name().equals("aether")) {
@@ -44,13 +47,19 @@ record Site(TargetId target, Path path, DataNode config, DataNode state) {
                 .toList();
     }
 
-    Resource resource() { return Resource.of(target, path); }
+    Resource resource() {
+        return Resource.of(target, path);
+    }
 
     /** An entry of one of its lists, whose key is called as the list is. */
-    Resource entry(String list, String id) { return Resource.of(target, path.child(new PathElement(list, Map.of(list + "-id", id)))); }
+    Resource entry(String list, String id) {
+        return Resource.of(target, path.child(new PathElement(list, Map.of(list + "-id", id))));
+    }
 
     /** For a sentence. */
-    String name() { return "site " + config.text("site-id") + " of " + target; }
+    String name() {
+        return "site " + config.text("site-id") + " of " + target;
+    }
 
     /** The groups whose devices may attach. */
     List<DataNode> servedGroups() {
@@ -59,12 +68,16 @@ record Site(TargetId target, Path path, DataNode config, DataNode state) {
                 .filter(Site::isEnabled)
                 .map(group -> group.text("device-group"))
                 .collect(Collectors.toSet());
-        return config.entries("device-group").stream().filter(group -> served.contains(group.text("device-group-id"))).toList();
+        return config.entries("device-group").stream()
+                .filter(group -> served.contains(group.text("device-group-id")))
+                .toList();
     }
 
     static Stream<String> members(DataNode group) {
         return group.entries("device").stream().filter(Site::isEnabled).map(device -> device.text("device-id"));
     }
 
-    static boolean isEnabled(DataNode entry) { return !entry.text("enable").equals("false"); }
+    static boolean isEnabled(DataNode entry) {
+        return !entry.text("enable").equals("false");
+    }
 }

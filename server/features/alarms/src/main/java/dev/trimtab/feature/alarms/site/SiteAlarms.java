@@ -3,28 +3,29 @@ package dev.trimtab.feature.alarms.site;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.feature.alarms.source.BackendAlarms;
-import java.util.stream.Collectors;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.feature.alarms.source.BackendAlarms;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
 import java.util.SortedSet;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import java.util.TreeSet;
-import java.net.URI;
-import java.net.URISyntaxException;
+import java.util.stream.Collectors;
+
 /**
  * User planes that are down, and sites that are lost.
  *
@@ -32,34 +33,46 @@ import java.net.URISyntaxException;
  * and its probes. Its core counts only when it is down, since it may run elsewhere.
  */
 public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSource {
-    private static final AlarmType USER_PLANE = new AlarmType("user-plane-down", "Check the user plane's pod or host. Its slices carry no traffic.");
-    private static final AlarmType LOST = new AlarmType("site-lost", "Check the site's power and its link. The alarms beneath follow from this.");
+    private static final AlarmType USER_PLANE =
+            new AlarmType("user-plane-down", "Check the user plane's pod or host. Its slices carry no traffic.");
+    private static final AlarmType LOST =
+            new AlarmType("site-lost", "Check the site's power and its link. The alarms beneath follow from this.");
     private static final String UP = "/upf/measured/up";
 
     @Override
-    public String name() { return "sites"; }
+    public String name() {
+        return "sites";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(USER_PLANE, LOST); }
+    public List<AlarmType> types() {
+        return List.of(USER_PLANE, LOST);
+    }
 
     @Override
     public void check(Findings findings) {
         Map<String, DataNode> states = BackendAlarms.states(targets);
-        boolean hasDial = DataNode.root(targets.require(TargetId.SYSTEM), Content.CONFIG).at("system", "telemetry").entries("dial").stream()
+        boolean hasDial = DataNode.root(targets.require(TargetId.SYSTEM), Content.CONFIG)
+                .at("system", "telemetry")
+                .entries("dial")
+                .stream()
                 .anyMatch(dial -> dial.text("path").endsWith(UP));
         Set<AlarmId> unmeasured = new HashSet<>();
         Set<AlarmId> unknown = new HashSet<>();
         for (TargetView view : targets.all()) {
             List<Site> sites = Site.of(view);
             DataNode state = states.getOrDefault(view.snapshot().target().value(), DataNode.MISSING);
-            Map<String, List<DataNode>> systems = (sites.isEmpty() ? List.<DataNode>of() : state.entries("system")).stream()
-                    .collect(Collectors.groupingBy(system -> authority(system.text("address"))));
+            Map<String, List<DataNode>> systems = (sites.isEmpty() ? List.<DataNode>of() : state.entries("system"))
+                    .stream().collect(Collectors.groupingBy(system -> authority(system.text("address"))));
             for (Site site : sites) {
                 var parts = new Parts(site, systems);
                 userPlanes(site, parts, findings, unmeasured);
                 if (parts.count(probes.works(site)).isLost()) {
-                    findings.raise(new Finding(LOST.at(site.resource()), Severity.CRITICAL,
-                                    "The " + site.name() + " is lost: nothing answers of " + String.join(", ", parts.down))
+                    findings.raise(new Finding(
+                                    LOST.at(site.resource()),
+                                    Severity.CRITICAL,
+                                    "The " + site.name() + " is lost: nothing answers of "
+                                            + String.join(", ", parts.down))
                             .causing(parts.effects)
                             .causingAllBelow());
                 } else if (!parts.hasWorking) {
@@ -78,7 +91,10 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
             String up = states.getOrDefault(id, DataNode.MISSING).at("measured").text("up");
             AlarmId alarm = USER_PLANE.at(site.entry("upf", id));
             if (up.equals("false")) {
-                findings.raise(new Finding(alarm, Severity.MAJOR, "The user plane " + id + " at " + site.name() + " is down: Prometheus cannot reach it"));
+                findings.raise(new Finding(
+                        alarm,
+                        Severity.MAJOR,
+                        "The user plane " + id + " at " + site.name() + " is down: Prometheus cannot reach it"));
             } else if (up.isEmpty()) {
                 unmeasured.add(alarm);
             }
@@ -90,7 +106,8 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
     /** Host and port; empty for what is no URL. */
     private static String authority(String url) {
         try {
-            return Objects.requireNonNullElse(new URI(url).getRawAuthority(), "").toLowerCase(Locale.ROOT);
+            return Objects.requireNonNullElse(new URI(url).getRawAuthority(), "")
+                    .toLowerCase(Locale.ROOT);
         } catch (URISyntaxException _) {
             return "";
         }
@@ -117,9 +134,13 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
             DataNode config = site.config();
             add("its probes", probes);
             add("its fabric", answers(config.at("fabric").text("endpoint")));
-            config.entries("small-cell").forEach(cell -> add("cell " + cell.text("small-cell-id"), answers(cell.text("control-endpoint"))));
+            config.entries("small-cell")
+                    .forEach(cell -> add("cell " + cell.text("small-cell-id"), answers(cell.text("control-endpoint"))));
             for (String core : List.of("core-4g", "core-5g")) {
-                add("its core", answers(config.at("connectivity-service", core).text("endpoint")).filter(works -> !works));
+                add(
+                        "its core",
+                        answers(config.at("connectivity-service", core).text("endpoint"))
+                                .filter(works -> !works));
             }
             return this;
         }
@@ -127,7 +148,8 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
         /** Whether the system at a URL answers. One that cannot be read says nothing until it fails. */
         Optional<Boolean> answers(String url) {
             Optional<Boolean> answers = Optional.empty();
-            for (DataNode system : authority(url).isEmpty() ? List.<DataNode>of() : systems.getOrDefault(authority(url), List.of())) {
+            for (DataNode system :
+                    authority(url).isEmpty() ? List.<DataNode>of() : systems.getOrDefault(authority(url), List.of())) {
                 String status = system.text("status");
                 if (status.equals("unreachable")) {
                     effects.add(AlarmType.BACKEND_UNREACHABLE.at(Resource.of(site.target()), system.text("name")));
@@ -146,6 +168,8 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
             }
         }
 
-        boolean isLost() { return down.size() >= 2 && !hasWorking; }
+        boolean isLost() {
+            return down.size() >= 2 && !hasWorking;
+        }
     }
 }

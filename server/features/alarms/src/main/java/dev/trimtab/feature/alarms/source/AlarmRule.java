@@ -1,19 +1,20 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.feature.alarms.list.AlarmTree;
-import java.util.stream.Collectors;
-import dev.trimtab.core.read.Comparison;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.read.LeafPattern;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.model.ModelId;
-import java.util.Optional;
-import dev.trimtab.engine.schema.SchemaNode;
-import java.util.Set;
 import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.Comparison;
+import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * An entry of {@code /system/alarms/rule}.
  *
@@ -21,8 +22,16 @@ import dev.trimtab.model.TargetId;
  * @param lasts the condition under which a raised alarm stays
  */
 public record AlarmRule(
-        String name, String text, String model, Set<String> targets, LeafPattern leaves, Comparison raises, Comparison lasts,
-        Duration duration, Severity severity, boolean keepsIfMissing) {
+        String name,
+        String text,
+        String model,
+        Set<String> targets,
+        LeafPattern leaves,
+        Comparison raises,
+        Comparison lasts,
+        Duration duration,
+        Severity severity,
+        boolean keepsIfMissing) {
     public static AlarmRule parse(JsonNode json) {
         Comparison raises = Comparison.parse(json);
         return new AlarmRule(

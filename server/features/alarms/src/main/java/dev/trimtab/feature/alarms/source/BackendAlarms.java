@@ -1,61 +1,77 @@
 package dev.trimtab.feature.alarms.source;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimap;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.core.read.DataNode;
-import java.time.Duration;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.southbound.state.StateReport;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import com.google.common.collect.Maps;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.core.southbound.state.StateReport;
 import java.util.stream.Stream;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
-/** Backends and the systems behind them, as {@code /system/targets/target/state} shows them. */
-public record BackendAlarms(Targets targets) implements AlarmSource {
+
+/**
+ * Backends and the systems behind them, as {@code /system/targets/target/state} shows them.
+ *
+ * @param started when this node began to lead; adapters tell of their systems a little later
+ */
+public record BackendAlarms(Targets targets, InstantSource clock, Instant started) implements AlarmSource {
     private static final AlarmType DRIFTED = new AlarmType(
             "backend-drifted", "Look at the differences. Send the configuration again, or adopt what the backend has.");
     private static final AlarmType NOT_VERIFIED = new AlarmType(
             "backend-not-verified", "Check that the server may read the backend, and that both have the same model.");
-    private static final AlarmType BEHIND = new AlarmType(
-            "backend-behind", "Look at what the backend is waiting for.");
+    private static final AlarmType BEHIND = new AlarmType("backend-behind", "Look at what the backend is waiting for.");
     private static final AlarmType OF_ADAPTER = new AlarmType(
             "system-fault", "The adapter has found this in a system behind it. See the adapter's manual.");
     /** There is doubt after each new connection, until the backend is compared. */
     private static final Duration DOUBT = Duration.ofSeconds(10);
+
+    private static final Duration STARTING = Duration.ofMinutes(1);
     private static final Duration BEHIND_AFTER = Duration.ofMinutes(15);
 
     @Override
-    public String name() { return "backends"; }
-
-    @Override
-    public List<AlarmType> types() {
-        return List.of(AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED, DRIFTED, NOT_VERIFIED, BEHIND, OF_ADAPTER);
+    public String name() {
+        return "backends";
     }
 
     @Override
-    public boolean followsSystem() { return true; }
+    public List<AlarmType> types() {
+        return List.of(
+                AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED, DRIFTED, NOT_VERIFIED, BEHIND, OF_ADAPTER);
+    }
+
+    @Override
+    public boolean followsSystem() {
+        return true;
+    }
 
     /** The state of each target, by its name. */
     public static Map<String, DataNode> states(Targets targets) {
-        DataNode all = DataNode.root(targets.require(TargetId.SYSTEM), Content.STATE).at("system", "targets");
+        DataNode all =
+                DataNode.root(targets.require(TargetId.SYSTEM), Content.STATE).at("system", "targets");
         return Maps.transformValues(all.entries("target", "name"), entry -> entry.at("state"));
     }
 
     @Override
     public void check(Findings findings) {
         Map<String, DataNode> states = states(targets);
-        Unknown unknown = new Unknown(new HashSet<>(), new HashSet<>(), new HashSet<>());
+        var unknown = new Unknown(clock.instant().isBefore(started.plus(STARTING)));
         for (TargetView view : targets.all()) {
             TargetId target = view.snapshot().target();
             DataNode state = states.getOrDefault(target.value(), DataNode.MISSING);
@@ -69,19 +85,34 @@ public record BackendAlarms(Targets targets) implements AlarmSource {
         findings.keepBriefly(unknown::passes);
     }
 
-    /**
-     * What cannot be told now. A qualifier is taken for a system's if it is no backend's.
-     *
-     * @param unconnected the targets with a backend that tells nothing of its systems
-     * @param lasting alarms of backends and systems that are out of reach
-     * @param passing alarms of those that are being sent something
-     */
-    private record Unknown(Set<TargetId> unconnected, Set<AlarmId> lasting, Set<AlarmId> passing) {
-        boolean lasts(AlarmId id) {
-            return lasting.contains(id) || (unconnected.contains(id.target()) && id.qualifier().contains(":"));
+    /** What cannot be told now. A qualifier begins with the name of a backend or of a system. */
+    private static final class Unknown {
+        private final boolean isStarting;
+        private final Multimap<TargetId, String> told = HashMultimap.create();
+        /** The targets with a backend that tells nothing of its systems, and those with one that may not have told of all yet. */
+        private final Set<TargetId> unconnected = new HashSet<>();
+
+        private final Set<TargetId> unsettled = new HashSet<>();
+        /** Alarms of what is out of reach, and of what is being sent something. */
+        private final Set<AlarmId> lasting = new HashSet<>();
+
+        private final Set<AlarmId> passing = new HashSet<>();
+
+        Unknown(boolean isStarting) {
+            this.isStarting = isStarting;
         }
 
-        boolean passes(AlarmId id) { return passing.contains(id); }
+        boolean lasts(AlarmId id) {
+            return lasting.contains(id) || (unconnected.contains(id.target()) && isUntold(id));
+        }
+
+        boolean passes(AlarmId id) {
+            return passing.contains(id) || (unsettled.contains(id.target()) && isUntold(id));
+        }
+
+        private boolean isUntold(AlarmId id) {
+            return !told.containsEntry(id.target(), id.qualifier().split(" ", 2)[0]);
+        }
     }
 
     private record OneBackend(TargetId target, String name, DataNode state, Findings findings, Unknown unknown) {
@@ -89,14 +120,17 @@ public record BackendAlarms(Targets targets) implements AlarmSource {
             String sync = state.text("sync");
             boolean isConnected = state.text("connection").equals("connected");
             Set<String> ofSystems = new HashSet<>();
+            unknown.told.put(target, name);
+            if (sync.equals("pending")
+                    || (unknown.isStarting && !state.at("system").exists())) {
+                unknown.unsettled.add(target);
+            }
             if (isConnected) {
                 state.entries("system").forEach(system -> ofSystems.add(check(system)));
             } else {
                 unknown.unconnected.add(target);
             }
-            if (sync.equals("in-sync") || (ofSystems.contains(sync) && !state.at("last-error").exists())) {
-                return;
-            }
+
             String error = state.text("last-error");
             switch (sync) {
                 case "unreachable" -> {
@@ -109,27 +143,42 @@ public record BackendAlarms(Targets targets) implements AlarmSource {
                 }
                 case "refused" -> {
                     if (!ofSystems.contains(sync)) {
-                        findings.raise(finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, "refuses the configuration", error));
+                        findings.raise(
+                                finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, "refuses the configuration", error));
                     }
                 }
-                case "drifted" -> findings.raise(finding(DRIFTED, Severity.MINOR, "differs from the configuration",
-                        state.at("drift").number("differences") + " differences"));
+                case "drifted" ->
+                    findings.raise(finding(
+                            DRIFTED,
+                            Severity.MINOR,
+                            "differs from the configuration",
+                            state.at("drift").number("differences") + " differences"));
                 case "not-verified" -> {
                     if (!error.isEmpty() && !error.startsWith(StateReport.CANNOT_BE_READ)) {
-                        findings.raise(finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error).after(DOUBT));
+                        findings.raise(finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error)
+                                .after(DOUBT));
                         add(unknown.passing, name, DRIFTED);
                     }
                 }
+                case "in-sync" -> {}
                 default -> pending(isConnected);
             }
         }
 
         private void pending(boolean isConnected) {
-            add(isConnected ? unknown.passing : unknown.lasting, name, AlarmType.BACKEND_REFUSED, DRIFTED, NOT_VERIFIED);
+            add(
+                    isConnected ? unknown.passing : unknown.lasting,
+                    name,
+                    AlarmType.BACKEND_REFUSED,
+                    DRIFTED,
+                    NOT_VERIFIED);
             if (isConnected) {
                 String applied = state.text("applied-revision");
-                findings.raise(new Finding(BEHIND.at(Resource.of(target), name + " " + applied), Severity.WARNING,
-                        subject() + " has confirmed nothing since revision " + (applied.isEmpty() ? "0" : applied) + ", and changes wait")
+                findings.raise(new Finding(
+                                BEHIND.at(Resource.of(target), name + " " + applied),
+                                Severity.WARNING,
+                                subject() + " has confirmed nothing since revision "
+                                        + (applied.isEmpty() ? "0" : applied) + ", and changes wait")
                         .mendedAt(page())
                         .after(BEHIND_AFTER));
             } else {
@@ -142,25 +191,34 @@ public record BackendAlarms(Targets targets) implements AlarmSource {
             String status = system.text("status");
             String id = system.text("name");
             String subject = id + " of " + target;
+            unknown.told.put(target, id);
             switch (status) {
-                case "unreachable" -> findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " does not answer", system));
-                case "refused" -> findings.raise(ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " refuses the configuration", system));
+                case "unreachable" ->
+                    findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " does not answer", system));
+                case "refused" ->
+                    findings.raise(
+                            ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " refuses the configuration", system));
                 case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
                 default -> {}
             }
             for (DataNode alarm : system.entries("alarm")) {
-                findings.raise(new Finding(OF_ADAPTER.at(Resource.of(target), id + " " + alarm.text("name")),
-                        Severity.of(alarm.text("severity")), subject + ": " + alarm.text("text")).mendedAt(page()));
+                findings.raise(new Finding(
+                                OF_ADAPTER.at(Resource.of(target), id + " " + alarm.text("name")),
+                                Severity.of(alarm.text("severity")),
+                                subject + ": " + alarm.text("text"))
+                        .mendedAt(page()));
             }
             return status;
         }
 
         private Finding ofSystem(AlarmType type, String id, String text, DataNode system) {
-            return new Finding(type.at(Resource.of(target), id), Severity.MAJOR, because(text, system.text("reason"))).mendedAt(page());
+            return new Finding(type.at(Resource.of(target), id), Severity.MAJOR, because(text, system.text("reason")))
+                    .mendedAt(page());
         }
 
         private Finding finding(AlarmType type, Severity severity, String what, String why) {
-            return new Finding(type.at(Resource.of(target), name), severity, because(subject() + " " + what, why)).mendedAt(page());
+            return new Finding(type.at(Resource.of(target), name), severity, because(subject() + " " + what, why))
+                    .mendedAt(page());
         }
 
         private void add(Set<AlarmId> ids, String qualifier, AlarmType... types) {
@@ -171,10 +229,16 @@ public record BackendAlarms(Targets targets) implements AlarmSource {
             return "The backend " + (name.equals(BackendId.DEFAULT) ? "" : name + " ") + "of " + target;
         }
 
-        private String page() { return BackendAlarms.page(target); }
+        private String page() {
+            return BackendAlarms.page(target);
+        }
     }
 
-    static String page(TargetId target) { return "/targets/" + target + "/backend"; }
+    static String page(TargetId target) {
+        return "/targets/" + target + "/backend";
+    }
 
-    private static String because(String text, String reason) { return reason.isEmpty() ? text : text + ": " + reason; }
+    private static String because(String text, String reason) {
+        return reason.isEmpty() ? text : text + ": " + reason;
+    }
 }

@@ -2,30 +2,36 @@ package dev.trimtab.feature.alarms.source;
 
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.southbound.Backends;
-import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.southbound.Backends;
+import dev.trimtab.core.southbound.backend.Remark;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.TargetId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.core.southbound.backend.Remark;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
+
 /** Values that an adapter does not send, or that a system enforces otherwise. */
 public record EffectAlarms(Targets targets, Backends backends) implements AlarmSource {
     private static final AlarmType NOT_IN_EFFECT = new AlarmType(
-            "not-in-effect", "Change or delete the values that trimtab accounting lists. Close the alarm if they are meant so.");
+            "not-in-effect",
+            "Change or delete the values that trimtab accounting lists. Close the alarm if they are meant so.");
 
     @Override
-    public String name() { return "values in effect"; }
+    public String name() {
+        return "values in effect";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(NOT_IN_EFFECT); }
+    public List<AlarmType> types() {
+        return List.of(NOT_IN_EFFECT);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -39,14 +45,20 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
             List<Remark> remarks = backends.notInEffect(target).orElse(List.of());
             String sync = states.getOrDefault(target.value(), DataNode.MISSING).text("sync");
             // What is refused has an alarm of its own. A reason names no values, and so tells no reader too much.
-            List<String> reasons = remarks.stream().filter(one -> !one.status().equals("refused")).map(Remark::reason).toList();
+            List<String> reasons = remarks.stream()
+                    .filter(one -> !one.status().equals("refused"))
+                    .map(Remark::reason)
+                    .toList();
             if (!reasons.isEmpty()) {
                 String text = reasons.size() == 1
                         ? "A value of " + target + " is not in effect as it is written. "
-                        : reasons.size() + " values of " + target + " are not in effect as they are written. The first: ";
-                findings.raise(new Finding(NOT_IN_EFFECT.at(Resource.of(target)), Severity.WARNING, text + reasons.getFirst())
-                        .mendedAt(BackendAlarms.page(target)));
-            } else if (Set.of("", "pending", "unreachable").contains(sync) && backends.notInEffect(target).isEmpty()) {
+                        : reasons.size() + " values of " + target
+                                + " are not in effect as they are written. The first: ";
+                findings.raise(
+                        new Finding(NOT_IN_EFFECT.at(Resource.of(target)), Severity.WARNING, text + reasons.getFirst())
+                                .mendedAt(BackendAlarms.page(target)));
+            } else if (Set.of("", "pending", "unreachable").contains(sync)
+                    && backends.notInEffect(target).isEmpty()) {
                 unknown.add(target);
             }
         }

@@ -1,38 +1,49 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import java.util.ArrayList;
 import dev.trimtab.api.cluster.status.CertificateEnd;
 import dev.trimtab.api.cluster.status.ClusterStatus;
-import java.time.Duration;
+import dev.trimtab.api.cluster.status.Role;
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.alarm.AlarmType;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.api.cluster.status.Role;
-import dev.trimtab.core.alarm.Severity;
 import java.util.function.Supplier;
+
 /** The nodes of a cluster, and the certificates of each. The other members are asked, which takes time if one is lost. */
 public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) implements AlarmSource {
-    private static final AlarmType LOST = new AlarmType("node-lost", "Start the node again, or replace it. See trimtab cluster status.");
-    private static final AlarmType WARNING = new AlarmType("node-warning", "See trimtab cluster status, and the node's log.");
-    private static final AlarmType CERTIFICATE = new AlarmType("certificate-expiring", "Renew the certificate before it ends.");
+    private static final AlarmType LOST =
+            new AlarmType("node-lost", "Start the node again, or replace it. See trimtab cluster status.");
+    private static final AlarmType WARNING =
+            new AlarmType("node-warning", "See trimtab cluster status, and the node's log.");
+    private static final AlarmType CERTIFICATE =
+            new AlarmType("certificate-expiring", "Renew the certificate before it ends.");
     private static final String PAGE = "/nodes";
     /** A node that starts has to catch up first. */
     private static final Duration NOT_READY = Duration.ofMinutes(1);
+
     private static final Duration URGENT = Duration.ofDays(7);
 
     @Override
-    public String name() { return "nodes and certificates"; }
+    public String name() {
+        return "nodes and certificates";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(LOST, WARNING, CERTIFICATE); }
+    public List<AlarmType> types() {
+        return List.of(LOST, WARNING, CERTIFICATE);
+    }
 
     @Override
-    public Duration interval() { return Duration.ofSeconds(5); }
+    public Duration interval() {
+        return Duration.ofSeconds(5);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -43,15 +54,22 @@ public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) i
             String subject = "The node " + node.name();
             if (node.role() == Role.UNREACHABLE) {
                 String margin = status.mayFail() == 0 ? " One more failure stops the cluster." : "";
-                findings.raise(new Finding(LOST.at(Resource.SERVER, node.name()), margin.isEmpty() ? Severity.MAJOR : Severity.CRITICAL,
-                        subject + " does not answer: " + node.problem() + "." + margin).mendedAt(PAGE));
+                findings.raise(new Finding(
+                                LOST.at(Resource.SERVER, node.name()),
+                                margin.isEmpty() ? Severity.MAJOR : Severity.CRITICAL,
+                                subject + " does not answer: " + node.problem() + "." + margin)
+                        .mendedAt(PAGE));
                 findings.keep(id -> id.qualifier().startsWith(node.name() + " "));
                 continue;
             }
             if (!node.ready()) {
                 String why = node.problem().isEmpty() ? "" : ": " + node.problem();
-                findings.raise(new Finding(WARNING.at(Resource.SERVER, node.name() + " ready"), Severity.MAJOR, subject + " is not ready" + why)
-                        .mendedAt(PAGE).after(NOT_READY));
+                findings.raise(new Finding(
+                                WARNING.at(Resource.SERVER, node.name() + " ready"),
+                                Severity.MAJOR,
+                                subject + " is not ready" + why)
+                        .mendedAt(PAGE)
+                        .after(NOT_READY));
             }
             List<String> warnings = new ArrayList<>(node.warnings());
             for (CertificateEnd end : node.certificates()) {
@@ -59,8 +77,12 @@ public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) i
                 certificate(node.name() + " ", end, now, findings);
             }
             if (!warnings.isEmpty()) {
-                findings.raise(new Finding(WARNING.at(Resource.SERVER, node.name() + " warnings"), Severity.MINOR,
-                        subject + ": " + String.join("; ", warnings)).mendedAt(PAGE).after(NOT_READY));
+                findings.raise(new Finding(
+                                WARNING.at(Resource.SERVER, node.name() + " warnings"),
+                                Severity.MINOR,
+                                subject + ": " + String.join("; ", warnings))
+                        .mendedAt(PAGE)
+                        .after(NOT_READY));
             }
         }
     }
@@ -70,9 +92,11 @@ public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) i
         Severity severity = !end.end().isAfter(now)
                 ? Severity.CRITICAL
                 : end.end().isBefore(now.plus(URGENT)) ? Severity.MAJOR : Severity.MINOR;
-        end.warning(now).ifPresent(warning -> findings.raise(new Finding(
-                        CERTIFICATE.at(Resource.SERVER, node + end.use()), severity,
-                        (node.isEmpty() ? "On the server, " : "On " + node.strip() + ", ") + warning)
-                .mendedAt(end.use().startsWith("credentials ") ? "/credentials" : PAGE)));
+        end.warning(now)
+                .ifPresent(warning -> findings.raise(new Finding(
+                                CERTIFICATE.at(Resource.SERVER, node + end.use()),
+                                severity,
+                                (node.isEmpty() ? "On the server, " : "On " + node.strip() + ", ") + warning)
+                        .mendedAt(end.use().startsWith("credentials ") ? "/credentials" : PAGE)));
     }
 }

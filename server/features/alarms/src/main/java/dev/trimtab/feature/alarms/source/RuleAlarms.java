@@ -1,39 +1,46 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.engine.schema.Content;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.read.LeafPattern;
-import java.util.List;
-import dev.trimtab.model.Path;
 import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.engine.schema.SchemaNode;
-import java.util.function.Supplier;
-import dev.trimtab.model.TargetId;
+import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
-import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.function.Supplier;
+
 /** The alarms that people have defined over state leaves and dials. */
 public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) implements AlarmSource {
-    private static final AlarmType RULE = new AlarmType("rule", "Look at the value. The qualifier names the rule in /system/alarms.");
+    private static final AlarmType RULE =
+            new AlarmType("rule", "Look at the value. The qualifier names the rule in /system/alarms.");
 
     @Override
-    public String name() { return "rules"; }
+    public String name() {
+        return "rules";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(RULE); }
+    public List<AlarmType> types() {
+        return List.of(RULE);
+    }
 
     @Override
     public void check(Findings findings) {
         for (AlarmRule rule : rules.get()) {
             for (TargetView view : targets.all()) {
                 if (rule.isFor(view.snapshot().target(), view.model().id())) {
-                    rule.leaf(view.model()).ifPresent(leaf -> check(rule, leaf, new VisibleTarget(view, Visibility.ALL), findings));
+                    rule.leaf(view.model())
+                            .ifPresent(leaf -> check(rule, leaf, new VisibleTarget(view, Visibility.ALL), findings));
                 }
             }
         }
@@ -49,12 +56,15 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
             if (rule.raises().holds(leaf, value.text()) || findings.isRaised(id)) {
                 // Without the value, which would change the alarm at each poll.
                 String text = (rule.text() + " " + value.path() + " " + rule.raises()).strip();
-                String page = "/targets/" + target + "?path=" + Urls.encode(entryOf(value.path()).toString());
-                findings.raise(new Finding(id, rule.severity(), text).mendedAt(page).after(rule.duration()));
+                String page = "/targets/" + target + "?path="
+                        + Urls.encode(entryOf(value.path()).toString());
+                findings.raise(
+                        new Finding(id, rule.severity(), text).mendedAt(page).after(rule.duration()));
             }
         }
         if (rule.keepsIfMissing()) {
-            findings.keep(id -> id.qualifier().equals(rule.name()) && id.target().equals(target) && isUnknown(id, rule, view));
+            findings.keep(id ->
+                    id.qualifier().equals(rule.name()) && id.target().equals(target) && isUnknown(id, rule, view));
         }
     }
 
@@ -63,7 +73,8 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
         Path leaf = id.resource().path();
         return rule.leaves().matches(leaf)
                 && new LeafPattern(leaf).values(view).isEmpty()
-                && (entryOf(leaf).isRoot() || !view.find(entryOf(leaf), Content.ALL, false).isEmpty());
+                && (entryOf(leaf).isRoot()
+                        || !view.find(entryOf(leaf), Content.ALL, false).isEmpty());
     }
 
     /** The innermost list entry on the way; the root if there is none. */

@@ -1,35 +1,39 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.core.controller.ControllerStatus;
-import dev.trimtab.core.read.DataNode;
-import java.time.Duration;
-import java.io.File;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
-import java.util.List;
-import dev.trimtab.model.Path;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.alarm.Resource;
-import java.util.Set;
 import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.workflow.State;
-import java.util.function.Supplier;
-import dev.trimtab.model.TargetId;
+import dev.trimtab.core.controller.ControllerStatus;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.TargetView;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.State;
+import java.io.File;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
 /**
  * What the leader knows of itself: backups, memory, disk, plugins, controllers and workflows.
  *
  * @param disk of the data folder
  */
 public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements AlarmSource {
-    private static final AlarmType BACKUP = new AlarmType("backup-failed", "Check the folder of backups, and the room on its disk.");
-    private static final AlarmType MEMORY = new AlarmType("memory-low", "Delete data, or raise the heap or the target's quota.");
+    private static final AlarmType BACKUP =
+            new AlarmType("backup-failed", "Check the folder of backups, and the room on its disk.");
+    private static final AlarmType MEMORY =
+            new AlarmType("memory-low", "Delete data, or raise the heap or the target's quota.");
     private static final AlarmType DISK = new AlarmType("disk-low", "Enlarge the disk, or keep less history.");
-    private static final AlarmType PLUGIN = new AlarmType("plugin-failing", "Start the plugin's host, or correct the file in the plugin folder.");
+    private static final AlarmType PLUGIN =
+            new AlarmType("plugin-failing", "Start the plugin's host, or correct the file in the plugin folder.");
     private static final Path SYSTEM = Path.parse("/system");
     private static final int NEAR_PERCENT = 80;
     private static final int DISK_NEAR_PERCENT = 90;
@@ -40,11 +44,15 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
 
     /** In bytes. */
     public record Disk(long size, long free) {
-        public static Disk of(File folder) { return new Disk(folder.getTotalSpace(), folder.getUsableSpace()); }
+        public static Disk of(File folder) {
+            return new Disk(folder.getTotalSpace(), folder.getUsableSpace());
+        }
     }
 
     @Override
-    public String name() { return "the server"; }
+    public String name() {
+        return "the server";
+    }
 
     @Override
     public List<AlarmType> types() {
@@ -77,35 +85,60 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
         for (DataNode model : models.entries("model")) {
             if (model.at("state").text("plugin").equals("away")) {
                 String name = model.text("name") + " " + model.text("version");
-                findings.raise(new Finding(PLUGIN.at(resource, name), Severity.MAJOR,
-                        "The plugin of the model " + name + " is away: " + model.at("state").text("last-error"))
-                        .mendedAt("/plugins").after(FAILING));
+                findings.raise(new Finding(
+                                PLUGIN.at(resource, name),
+                                Severity.MAJOR,
+                                "The plugin of the model " + name + " is away: "
+                                        + model.at("state").text("last-error"))
+                        .mendedAt("/plugins")
+                        .after(FAILING));
             }
         }
         for (DataNode file : models.entries("refused-file")) {
-            findings.raise(new Finding(PLUGIN.at(resource, file.text("name")), Severity.MINOR,
-                    file.text("name") + " in the plugin folder is refused: " + file.text("reason")).mendedAt("/models"));
+            findings.raise(new Finding(
+                            PLUGIN.at(resource, file.text("name")),
+                            Severity.MINOR,
+                            file.text("name") + " in the plugin folder is refused: " + file.text("reason"))
+                    .mendedAt("/models"));
         }
     }
 
     private void room(DataNode targets, Findings findings) {
         long limit = platform.transactions().admission().memory().limit();
-        near(MEMORY.at(Resource.SERVER), platform.targets().bytes(), limit, NEAR_PERCENT, "The configurations take %d %% of the memory that they may have", findings);
+        near(
+                MEMORY.at(Resource.SERVER),
+                platform.targets().bytes(),
+                limit,
+                NEAR_PERCENT,
+                "The configurations take %d %% of the memory that they may have",
+                findings);
         for (DataNode entry : targets.entries("target")) {
             if (entry.at("quota").exists()) {
                 var target = new TargetId(entry.text("name"));
-                near(MEMORY.at(Resource.of(target)), platform.targets().bytes(target), entry.number("quota") << 20, NEAR_PERCENT,
-                        "The configuration of " + target + " takes %d %% of its quota", findings);
+                near(
+                        MEMORY.at(Resource.of(target)),
+                        platform.targets().bytes(target),
+                        entry.number("quota") << 20,
+                        NEAR_PERCENT,
+                        "The configuration of " + target + " takes %d %% of its quota",
+                        findings);
             }
         }
         Disk now = disk.get();
-        near(DISK.at(Resource.SERVER), now.size() - now.free(), now.size(), DISK_NEAR_PERCENT, "The disk of the leader's data folder is %d %% full", findings);
+        near(
+                DISK.at(Resource.SERVER),
+                now.size() - now.free(),
+                now.size(),
+                DISK_NEAR_PERCENT,
+                "The disk of the leader's data folder is %d %% full",
+                findings);
     }
 
     private static void near(AlarmId id, long used, long limit, int nearPercent, String text, Findings findings) {
         int percent = limit <= 0 ? 0 : (int) (100.0 * used / limit);
         if (percent >= nearPercent - (findings.isRaised(id) ? HYSTERESIS_PERCENT : 0)) {
-            var finding = new Finding(id, percent >= CRITICAL_PERCENT ? Severity.CRITICAL : Severity.MINOR, text.formatted(percent));
+            var finding = new Finding(
+                    id, percent >= CRITICAL_PERCENT ? Severity.CRITICAL : Severity.MINOR, text.formatted(percent));
             findings.raise(finding.mendedAt(id.resource().equals(Resource.SERVER) ? "/server" : "/targets"));
         }
     }
@@ -114,8 +147,12 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
         for (ControllerStatus status : platform.supervisor().status()) {
             for (ControllerStatus.Problem problem : status.problems()) {
                 String name = (status.name() + " " + problem.subject()).strip();
-                findings.raise(new Finding(AlarmType.CONTROLLER_FAILING.at(Resource.SERVER, name), Severity.MINOR,
-                        "The background work '" + name + "' keeps failing: " + problem.reason()).mendedAt("/server").after(FAILING));
+                findings.raise(new Finding(
+                                AlarmType.CONTROLLER_FAILING.at(Resource.SERVER, name),
+                                Severity.MINOR,
+                                "The background work '" + name + "' keeps failing: " + problem.reason())
+                        .mendedAt("/server")
+                        .after(FAILING));
             }
         }
     }
@@ -123,8 +160,11 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
     private void workflows(Findings findings) {
         for (var instance : platform.workflows().unfinished()) {
             if (instance.state().status() == State.Status.FAILED) {
-                findings.raise(new Finding(AlarmType.WORKFLOW_FAILED.at(instance.resource(), instance.id()), Severity.MINOR,
-                        "The workflow " + instance.workflow() + " has failed: " + instance.state().problem())
+                findings.raise(new Finding(
+                                AlarmType.WORKFLOW_FAILED.at(instance.resource(), instance.id()),
+                                Severity.MINOR,
+                                "The workflow " + instance.workflow() + " has failed: "
+                                        + instance.state().problem())
                         .mendedAt("/workflows/" + instance.id()));
             }
         }

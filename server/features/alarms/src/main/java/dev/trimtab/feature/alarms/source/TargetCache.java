@@ -1,11 +1,12 @@
 package dev.trimtab.feature.alarms.source;
 
-import java.util.function.Function;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.TargetView;
+import java.util.function.Function;
+
 /** A result for each target, computed again only when what it depends on has changed. For one thread. */
 public final class TargetCache<T> {
     private Map<TargetId, Entry<T>> entries = Map.of();
@@ -18,7 +19,9 @@ public final class TargetCache<T> {
         for (TargetView view : views) {
             Entry<T> known = entries.get(view.snapshot().target());
             Object now = version.apply(view);
-            next.put(view.snapshot().target(), known != null && known.version().equals(now) ? known : new Entry<>(now, compute.apply(view)));
+            next.put(
+                    view.snapshot().target(),
+                    known != null && known.version().equals(now) ? known : new Entry<>(now, compute.apply(view)));
         }
         entries = next;
         return next.values().stream().map(Entry::result).toList();

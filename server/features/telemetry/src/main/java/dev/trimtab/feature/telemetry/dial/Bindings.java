@@ -1,8 +1,7 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.api.metrics.Prometheus;
-import io.grpc.Server;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.metrics.Prometheus;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.TargetId;

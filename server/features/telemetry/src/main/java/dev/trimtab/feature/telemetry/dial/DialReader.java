@@ -1,10 +1,10 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.api.metrics.Prometheus;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.metrics.Prometheus;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.TargetView;
@@ -93,8 +93,8 @@ final class DialReader implements Controller {
         Map<Dial, Reading> next = new ConcurrentHashMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             bindings.dials()
-                    .forEach(dial ->
-                            threads.execute(() -> next.put(dial, of(dial).next(dial, bindings.server(), prometheus, now))));
+                    .forEach(dial -> threads.execute(
+                            () -> next.put(dial, of(dial).next(dial, bindings.server(), prometheus, now))));
         }
         readings = next;
         polled = bindings;

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.telemetry.dial;
 
 import dev.trimtab.api.metrics.Prometheus;
-import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.controller.Controller;
@@ -83,9 +83,11 @@ public final class Dials implements AutoCloseable {
     }
 
     /** Raises alarms for dials without data. */
-public AlarmSource alarms() { return new DialAlarms(section, targets, reader); }
+    public AlarmSource alarms() {
+        return new DialAlarms(section, targets, reader);
+    }
 
-/** Refuses dials and scrapes that do not fit their models. */
+    /** Refuses dials and scrapes that do not fit their models. */
     public AdmissionCheck check(Models models) {
         return new BindingCheck(section, models);
     }

@@ -1,8 +1,7 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.api.metrics.Prometheus;
-import io.grpc.Server;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.metrics.Prometheus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,9 +32,12 @@ record Reading(
 
     private static final String UNREAD = "it has not been read yet";
 
-    boolean isUnread() { return problem.equals(UNREAD); }
+    boolean isUnread() {
+        return problem.equals(UNREAD);
+    }
 
-    static Reading none(Instant now) { return new Reading(Dials.Status.UNAVAILABLE, now, UNREAD, Map.of(), Set.of(), now);
+    static Reading none(Instant now) {
+        return new Reading(Dials.Status.UNAVAILABLE, now, UNREAD, Map.of(), Set.of(), now);
     }
 
     /** The one that follows this. */

@@ -1,0 +1,340 @@
+package dev.trimtab.feature.alarms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.alarm.AlarmId;
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.alarm.AlarmType;
+import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.southbound.state.StateReport;
+import dev.trimtab.core.target.AdapterAccess;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.feature.alarms.source.BackendAlarms;
+import dev.trimtab.feature.alarms.source.ServerAlarms;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.adapter.AdapterHost;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rights, settings and the server's own alarms, on a server in memory. */
+class AlarmsApiTest {
+    private static final String SYSTEM = "/system/v1.0.x/system/system";
+    private static final String ALARMS = "/api/v1/alarms";
+    private static final AlarmType TYPE = new AlarmType("fault", "Mend it.");
+
+    private final List<Finding> found = new CopyOnWriteArrayList<>();
+    private volatile ServerAlarms.Disk disk = new ServerAlarms.Disk(100, 50);
+    private RestFixture rest;
+
+    @BeforeEach
+    void serve(@TempDir java.nio.file.Path folder) {
+        var source = new AlarmSource() {
+            @Override
+            public String name() {
+                return "the test";
+            }
+
+            @Override
+            public List<AlarmType> types() {
+                return List.of(TYPE);
+            }
+
+            @Override
+            public Duration interval() {
+                return Duration.ofMillis(50);
+            }
+
+            @Override
+            public void check(Findings findings) {
+                found.forEach(findings::raise);
+            }
+        };
+        var other = new Feature() {
+            @Override
+            public List<AlarmSource> alarms() {
+                return List.of(source);
+            }
+        };
+        rest = new RestFixture(
+                folder,
+                List.of(
+                        platform -> new AlarmsFeature(
+                                platform,
+                                () -> disk,
+                                _ -> AdapterHost.access(AdapterAccess.NONE, CredentialSource.NONE)),
+                        _ -> other));
+    }
+
+    @AfterEach
+    void stop() {
+        rest.close();
+    }
+
+    private void raise(String... resources) {
+        Stream.of(resources)
+                .forEach(resource ->
+                        found.add(new Finding(TYPE.at(Resource.parse(resource)), Severity.MAJOR, "at " + resource)));
+        await().until(() -> rest.get(ALARMS).json().path("total").asInt() == found.size());
+    }
+
+    private RestFixture.Answer as(String user, String method, String path, String body) {
+        return rest.sendAs(RestFixture.basic(user), method, path, body);
+    }
+
+    private List<String> seenBy(String user) {
+        return as(user, "GET", ALARMS, "").json().findValuesAsText("resource");
+    }
+
+    private JsonNode alarm(String member, String value) {
+        return await().until(
+                        () -> rest.get(ALARMS)
+                                .json()
+                                .path("alarms")
+                                .valueStream()
+                                .filter(one -> one.path(member).asText().equals(value))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private void awaitNone() {
+        await().untilAsserted(() -> {
+            JsonNode list = rest.get(ALARMS).json();
+            assertThat(list.path("alarms")).isEmpty();
+            assertThat(list.path("fresh").asBoolean()).isTrue();
+        });
+    }
+
+    @Test
+    void anAlarmHasTheRightsOfItsResource() {
+        String berlin = "acme:/site[site-id=berlin]";
+        String oslo = "acme:/site[site-id=oslo]";
+        raise("acme:/", berlin, oslo, "acme:/template[template-id=a]", "probe:/", "system:/");
+
+        assertThat(seenBy("berliner")).containsExactlyInAnyOrder("acme:/", berlin);
+        assertThat(seenBy("reader")).containsExactlyInAnyOrder("acme:/", berlin, oslo);
+        assertThat(seenBy("stranger")).isEmpty();
+        assertThat(as("stranger", "GET", ALARMS, "").json().at("/counts/major").asInt())
+                .isZero();
+        assertThat(as("stranger", "GET", ALARMS + "?target=acme", "").status()).isEqualTo(404);
+        assertThat(as(
+                                "berliner",
+                                "GET",
+                                ALARMS + "/"
+                                        + alarm("resource", oslo).path("id").asText(),
+                                "")
+                        .status())
+                .isEqualTo(404);
+
+        BiFunction<String, String, Integer> ack = (user, resource) -> as(
+                        user,
+                        "POST",
+                        alarm("resource", resource).path("url").asText() + "/set-operator-state",
+                        "{'state': 'ack', 'text': 'mine'}")
+                .status();
+        assertThat(ack.apply("berliner", berlin)).isEqualTo(204);
+        assertThat(ack.apply("berliner", "acme:/")).isEqualTo(403);
+        assertThat(ack.apply("berliner", oslo)).isEqualTo(404);
+        assertThat(ack.apply("reader", oslo)).isEqualTo(403);
+        assertThat(alarm("operatorState", "ack").path("operator").asText()).isEqualTo("berliner");
+        assertThat(rest.get("/api/v1/audit?action=call").json().findValuesAsText("outcome"))
+                .containsExactly("denied", "denied", "done");
+    }
+
+    @Test
+    void closedAndShelvedAlarmsAreNotCounted() {
+        raise("acme:/", "probe:/");
+        rest.post(alarm("target", "acme").path("url").asText() + "/set-operator-state", "{'state': 'closed'}");
+        assertThat(rest.post(alarm("target", "probe").path("url").asText() + "/shelve", "{'minutes': 0}")
+                        .status())
+                .isEqualTo(422);
+        rest.post(alarm("target", "probe").path("url").asText() + "/shelve", "{'minutes': 30, 'text': 'tonight'}");
+
+        JsonNode shelved = rest.get(ALARMS + "?shelved").json();
+        assertThat(shelved.path("counts").toString()).contains("\"major\":0", "\"closed\":1", "\"shelved\":1");
+        assertThat(shelved.at("/alarms/0/note").asText()).isEqualTo("Shelved. tonight");
+
+        assertThat(rest.post(shelved.at("/alarms/0/url").asText() + "/unshelve", "")
+                        .status())
+                .isEqualTo(204);
+        assertThat(rest.get(ALARMS).json().at("/counts/major").asInt()).isEqualTo(1);
+
+        rest.put(SYSTEM + "/alarms/shelf/works", "{'resource': ['probe:/']}");
+        String url = await().until(
+                        () -> rest.get(ALARMS + "?shelved")
+                                .json()
+                                .at("/alarms/0/url")
+                                .asText(),
+                        text -> !text.isEmpty());
+        assertThat(rest.post(url + "/unshelve", "").text()).contains("the shelf works matches this alarm");
+
+        found.removeFirst();
+        awaitNone();
+        assertThat(rest.post(SYSTEM + "/alarms/alarm-list/purge-alarms", "")
+                        .json()
+                        .path("purged-alarms")
+                        .asInt())
+                .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            rule/a  | {'model': 'aether', 'path': '/site/upf/port', 'above': 1} | has a config false number at /site/upf/port
+            rule/a  | {'model': 'aether', 'path': '/site/upf/measured/up', 'equals': 'no'} | that can be 'no'
+            rule/a  | {'model': 'aether', 'target': ['probe'], 'path': '/site/upf/measured/dropped', 'above': 1} | not each of its targets
+            rule/a  | {'model': 'aether', 'path': '/site/upf/measured/dropped', 'above': 1, 'clear-at': 2} | clear-at is at most
+            rule/a  | {'model': 'system', 'path': '/system/alarms/alarm-list/number-of-alarms', 'above': 1} | no version
+            shelf/a | {'alarm-type': ['unreachable']} | there is no alarm type unreachable
+            shelf/a | {'resource': ['acme:/sites']} | /sites is no node of acme
+            shelf/a | {'resource': ['acme:/site[site-id']} | is no resource
+            shelf/a | {'resource': ['umbrella:/']} | there is no target umbrella
+            shelf/a | {'description': 'all'} | Name resources
+            route/a | {'alertmanager': {'url': 'http://127.0.0.1:1'}} | 127.0.0.1:1 is not allowed
+            route/a | {'alertmanager': {'url': 'http://127.0.0.1:1', 'credentials': 'a'}} | only sent over HTTPS
+            route/a | {'target': ['acne'], 'alertmanager': {'url': 'http://127.0.0.1:1'}} | there is no target acne
+            route/a | {'mail': {'server': '127.0.0.1', 'from': 'a@example.org, b', 'to': ['b@example.org']}} | an address alone
+            """)
+    void settingsThatCannotWorkAreRefused(String entry, String body, String cause) {
+        RestFixture.Answer answer = rest.put(SYSTEM + "/alarms/" + entry, body);
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.text()).contains(cause);
+    }
+
+    @Test
+    void aRuleHasHysteresisAndKeepsItsAlarmWhileTheValueIsUnknown() {
+        String leaf = "/site[site-id=berlin]/upf[upf-id=a]/measured/dropped";
+        rest.put("/aether/v2.1.x/acme/site/berlin", "{'upf': [{'upf-id': 'a', 'address': 'a.example', 'port': 1}]}");
+        Consumer<Edit> report =
+                edit -> rest.platform.targets().report(new TargetId("acme"), List.of(edit), Instant.now());
+        String rule = "{'model': 'aether', 'path': '/site/upf/measured/dropped', ";
+        rest.put(
+                SYSTEM + "/alarms/rule/drops",
+                rule + "'above': 100, 'clear-at': 50, 'text': 'Packets are lost.', 'severity': 'major'}");
+        // The second rule tells when a value has been looked at.
+        rest.put(SYSTEM + "/alarms/rule/seen", rule + "'equals': '60', 'if-missing': 'clear'}");
+        Supplier<List<String>> raised = () -> rest.get(ALARMS).json().findValuesAsText("qualifier");
+
+        report.accept(new Edit.Put(Path.parse(leaf), "\"101\"", null));
+        assertThat(alarm("qualifier", "drops").path("text").asText())
+                .startsWith("Packets are lost. " + leaf + " is above 100");
+
+        report.accept(new Edit.Put(Path.parse(leaf), "\"60\"", null));
+        await().untilAsserted(() -> assertThat(raised.get()).containsExactly("drops", "seen"));
+        report.accept(new Edit.Delete(Path.parse(leaf), "\"60\""));
+        await().untilAsserted(() -> assertThat(raised.get()).containsExactly("drops"));
+
+        report.accept(new Edit.Put(Path.parse(leaf), "\"50\"", null));
+        awaitNone();
+    }
+
+    @Test
+    void diskAndMemoryNearTheirLimits() {
+        disk = new ServerAlarms.Disk(100, 2);
+        assertThat(alarm("type", "disk-low").path("severity").asText()).isEqualTo("critical");
+        disk = new ServerAlarms.Disk(100, 50);
+
+        rest.patch(SYSTEM + "/targets/target/probe", "{'quota': 1}");
+        for (int i = 0; rest.platform.targets().bytes(new TargetId("probe")) < 900_000; i++) {
+            assertThat(rest.put("/probe/v1.0.x/probe/things/thing/t" + i, "{'tag': ['" + "x".repeat(30_000) + "']}")
+                            .status())
+                    .isBetween(200, 204);
+        }
+        assertThat(alarm("type", "memory-low").path("resource").asText()).isEqualTo("probe:/");
+        rest.delete(SYSTEM + "/targets/target/probe/quota");
+        awaitNone();
+    }
+
+    @Test
+    void aFailedWorkflowUntilItIsCancelled() {
+        String definition =
+                "{document: {dsl: 1.0.0, namespace: t, name: break, version: 1.0.0}, do: [{end: {raise: {error: {type: about:blank, status: 500, title: Broken}}}}]}";
+        assertThat(rest.put(SYSTEM + "/workflows/workflow/break/1.0.0", "{'definition': '" + definition + "'}")
+                        .status())
+                .isBetween(200, 204);
+        String id = rest.post("/api/v1/workflows/break/instances", "")
+                .json()
+                .path("id")
+                .asText();
+
+        JsonNode alarm = alarm("type", "workflow-failed");
+        assertThat(alarm.path("text").asText()).isEqualTo("The workflow break has failed: Broken");
+        assertThat(alarm.path("link").asText()).isEqualTo("/workflows/" + id);
+
+        rest.post("/api/v1/workflows/break/cancel-failed", "{'reason': 'mended'}");
+        awaitNone();
+    }
+
+    @Test
+    void aBackendThatCannotBeReadByItsNatureRaisesNone() {
+        rest.put(SYSTEM + "/targets/target/acme/connection", "{'address': 'device.example'}");
+        rest.put(SYSTEM + "/targets/target/probe/connection", "{'address': 'device.example'}");
+        BiConsumer<String, String> report = (target, state) -> rest.platform
+                .targets()
+                .report(
+                        TargetId.SYSTEM,
+                        List.of(new Edit.Put(
+                                Path.parse("/system/targets/target[name=" + target + "]/state"),
+                                state.replace('\'', '"'),
+                                null)),
+                        Instant.now());
+        String doubt = "{'connection': 'connected', 'sync': 'not-verified', ";
+        List<Finding> raised = new ArrayList<>();
+        var findings = new Findings() {
+            @Override
+            public void raise(Finding finding) {
+                raised.add(finding);
+            }
+
+            @Override
+            public void keep(Predicate<AlarmId> unknown) {}
+
+            @Override
+            public void keepBriefly(Predicate<AlarmId> unknown) {}
+
+            @Override
+            public boolean isRaised(AlarmId id) {
+                return false;
+            }
+        };
+        var source = new BackendAlarms(rest.platform.targets(), InstantSource.system(), Instant.MIN);
+
+        report.accept("acme", doubt + "'system': [{'name': 'ws://cell.example', 'status': 'not-verified'}]}");
+        report.accept("probe", doubt + "'last-error': '" + StateReport.CANNOT_BE_READ + "UNIMPLEMENTED'}");
+        source.check(findings);
+        assertThat(raised).isEmpty();
+
+        report.accept("probe", doubt + "'last-error': 'the backend could not be compared'}");
+        report.accept("acme", "{'connection': 'connected', 'sync': 'pending', 'applied-revision': '3'}");
+        source.check(findings);
+        assertThat(raised)
+                .extracting(finding -> finding.id().type())
+                .containsExactly("backend-behind", "backend-not-verified");
+    }
+}
