@@ -13,6 +13,8 @@ export interface Options {
   signal?: AbortSignal;
   /** A longer answer is not read, and fails as `too-long`. */
   bytesMax?: number;
+  /** Nobody has asked for it, so it does not lead away from the page when the session has ended. */
+  isBackground?: boolean;
 }
 
 export interface Answer<T> {
@@ -39,7 +41,7 @@ export class Http {
     if (!response.ok) {
       const problem = await Problem.of(response);
       // Before the first page is shown, its guard asks who is there.
-      if (problem.status === 401 && this.router.navigated && !this.router.url.startsWith('/login')) {
+      if (problem.status === 401 && !options.isBackground && this.router.navigated && !this.router.url.startsWith('/login')) {
         void this.router.navigate(['/login'], { queryParams: { to: this.router.url } });
       }
       throw problem;

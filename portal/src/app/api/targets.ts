@@ -50,11 +50,6 @@ export class Targets {
     }
   }
 
-  /** Targets whose configuration is not in effect: refused, or still waiting. */
-  stuck(limit: number, signal?: AbortSignal): Promise<Page<Target>> {
-    return this.page({ limit, filter: 'state/sync = refused or state/sync = unreachable or state/sync = pending or state/sync = drifted' }, signal);
-  }
-
   /** All that the caller may read, the server itself too. */
   async list(signal?: AbortSignal): Promise<Target[]> {
     return (await this.http.get(url('/api/v1/targets'), {}, signal)).targets;

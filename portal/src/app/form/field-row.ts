@@ -12,7 +12,7 @@ import { controlKind } from './kinds';
 import { ManyControl } from './many-control';
 import { NodeDocument } from './node-document';
 import { PickControl } from './pick-control';
-import { FIELD_PREFIX } from './surroundings';
+import { FIELD_PREFIX, IS_STORED } from './surroundings';
 import { OwnerMark } from '../ui/owner';
 
 /** Where only the size of the type limits a number, nobody wants to read it. */
@@ -28,6 +28,7 @@ const SIZES = /(4294967295|2147483647|18446744073709551615|9223372036854775807)$
 })
 export class FieldRow {
   private readonly prefix = inject(FIELD_PREFIX);
+  protected readonly isStored = inject(IS_STORED);
   readonly field = input.required<Field>();
   readonly document = input.required<NodeDocument>();
   /** Its part of the form: the first for a leaf, the second for a leaf-list. */

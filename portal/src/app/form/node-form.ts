@@ -20,7 +20,7 @@ import { JsonEditor } from './json-editor';
 import { Mistake, mistakes, wayOf } from './mistakes';
 import { NodeDocument } from './node-document';
 import { operations } from './operations';
-import { EntryKeeper, FIELD_PREFIX } from './surroundings';
+import { EntryKeeper, FIELD_PREFIX, IS_STORED } from './surroundings';
 import { TemplatePicker } from './template-picker';
 
 /** Answers with the faults that the server found. */
@@ -37,6 +37,7 @@ export type Save = () => Promise<Violation[]>;
 export class NodeForm implements EntryKeeper {
   private readonly host = inject<ElementRef<HTMLElement>>(ElementRef).nativeElement;
   protected readonly prefix = inject(FIELD_PREFIX);
+  private readonly isStored = inject(IS_STORED);
   private readonly injector = inject(Injector);
   private readonly configurations = inject(Configurations);
   private readonly basket = inject(Basket);
@@ -97,7 +98,7 @@ export class NodeForm implements EntryKeeper {
     return new Set(nodes.filter(({ key, schema }) => key && schema['x-yang-when'] && !schema['x-yang-choice']).map(({ key }) => key));
   });
   private readonly conditions = resource({
-    params: () => (this.conditional().size ? { draft: this.draft(), view: this.basket.view() } : undefined),
+    params: () => (this.isStored && this.conditional().size ? { draft: this.draft(), view: this.basket.view() } : undefined),
     loader: async ({ params: { view }, abortSignal }): Promise<string[]> => {
       await new Promise(done => setTimeout(done, 150)); // until somebody has stopped typing
       abortSignal.throwIfAborted();
@@ -107,6 +108,7 @@ export class NodeForm implements EntryKeeper {
   private readonly inapplicable = latest(this.conditions, this.document);
   /** What the form holds, without the values that do not fit their type yet. */
   protected readonly typed = (): Operation[] => {
+    if (!this.isStored) return [];
     const [layout, place, draft] = [this.layout(), this.place(), structuredClone(this.draft())];
     for (const field of this.fields().filter(one => fault(one, layout, draft))) {
       if (isMany(field)) draft.lists[field.key] = [];

@@ -12,6 +12,9 @@ export const OWN_FIELD_PREFIX: Provider = {
   useFactory: () => `field${crypto.getRandomValues(new Uint32Array(1))[0]}`,
 };
 
+/** Whether the form is of configuration. The input of an action is none: it has no owner, and the server cannot try it out. */
+export const IS_STORED = new InjectionToken<boolean>('form of configuration', { factory: () => true });
+
 /** A form whose document has lists in it. */
 export abstract class EntryKeeper {
   /** Puts a new entry into the document if the list is in it, and answers whether it is. */

@@ -8,6 +8,7 @@ import { SYSTEM } from '../api/targets';
 import { Icon } from '../ui/icon';
 import { ProblemNote } from '../ui/problem-note';
 import { BasketButton } from './basket-button';
+import { ConnectionNote } from './connection-note';
 import { Menu } from './menu';
 import { PendingCommitsNote } from './pending-commits-note';
 import { PersonMenu } from './person-menu';
@@ -17,7 +18,7 @@ import { Upgrade } from './upgrade';
 /** What is around every page: the header, and the menu, which is a drawer on small screens. */
 @Component({
   selector: 'tt-frame',
-  imports: [BasketButton, Icon, Menu, PendingCommitsNote, PersonMenu, ProblemNote, RouterLink, RouterOutlet, SearchBox],
+  imports: [BasketButton, ConnectionNote, Icon, Menu, PendingCommitsNote, PersonMenu, ProblemNote, RouterLink, RouterOutlet, SearchBox],
   templateUrl: './frame.html',
   styleUrl: './frame.scss',
   host: { '(document:keydown.escape)': 'menuIsOpen.set(false)' },

@@ -1,9 +1,11 @@
 import { Component, computed, effect, inject, linkedSignal, resource } from '@angular/core';
 import { RouterLink, RouterLinkActive } from '@angular/router';
+import { Attention } from '../api/attention';
 import { Configurations } from '../api/configurations';
 import { Events, isAbout } from '../api/events';
 import { Schemas } from '../api/schemas';
 import { SYSTEM, Targets } from '../api/targets';
+import { openCount } from '../model/alarms';
 import { MainList, mainLists } from '../model/main-lists';
 import { entryTitle } from '../model/names';
 import { nameOf } from '../model/objects';
@@ -36,7 +38,19 @@ export class Menu {
   private readonly configurations = inject(Configurations);
   private readonly pages = inject(Pages);
   private readonly modelPages = inject(MODEL_PAGES);
+  private readonly attention = inject(Attention);
 
+  /** What needs somebody, by the link of the page that has it. */
+  protected readonly needs = computed(() => {
+    const [alarms, waiting] = [this.attention.alarms.value(), this.attention.waiting.value()];
+    const need = (count = 0, what = 'for you', isSevere = false) => (count ? { count, what, isSevere } : undefined);
+    return {
+      '/': need((alarms ? openCount(alarms) : 0) + (this.attention.waitingCount() ?? 0), 'to look at', !!(alarms?.counts.critical || alarms?.counts.major)),
+      '/workflows': need(waiting?.questions.length),
+      '/approvals': need(waiting?.approvals.length),
+      '/loops': need(waiting?.proposals.length),
+    } as Record<string, ReturnType<typeof need>>;
+  });
   protected readonly groups = computed(() =>
     this.pages.groups().map(({ name, pages }) => ({
       name,

@@ -27,7 +27,7 @@ export class Pages {
         name: 'Operate',
         isOffered: true,
         pages: [
-          { name: 'Start', link: '/', words: 'home' },
+          { name: 'Start', link: '/', words: 'home alarms status' },
           { name: 'Targets', link: '/targets' },
           { name: 'Workflows', link: '/workflows' },
           { name: 'Approvals', link: '/approvals', words: 'approve requests' },

@@ -62,29 +62,7 @@ export function askForEntry(injector: Injector, data: Wish): Promise<string | un
       />
     }
   `,
-  styles: `
-    :host {
-      display: grid;
-      gap: 14px;
-      max-height: 90vh;
-      padding: 20px 20px 0;
-      overflow: auto;
-      scroll-padding-bottom: 90px;
-      border: 1px solid var(--line-strong);
-      border-radius: 14px;
-      background: var(--page);
-      color: var(--ink);
-    }
-    h2 {
-      font-size: 19px;
-    }
-    @media (max-width: 640px) {
-      :host {
-        padding-inline: 10px;
-      }
-    }
-  `,
-  host: { '(keydown.escape)': 'escape()' },
+  host: { class: 'dialog', '(keydown.escape)': 'escape()' },
 })
 export class NewEntry {
   private readonly basket = inject(Basket);

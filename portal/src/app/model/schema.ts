@@ -80,6 +80,8 @@ export interface Schema {
   'x-yang-kind'?: Kind;
   'x-yang-path'?: string;
   'x-yang-config'?: boolean;
+  /** The names of the node's actions; of the root, its RPCs. */
+  'x-yang-actions'?: string[];
   'x-yang-key'?: string;
   'x-yang-ordered-by'?: 'user';
   'x-yang-presence'?: boolean;

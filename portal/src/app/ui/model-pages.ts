@@ -24,6 +24,8 @@ export interface ModelPages {
   /** In the menu of one of its outermost entries. */
   entryViews?: View[];
   cards?: Card[];
+  /** A component on the first page, for what is under way. It shows nothing if nothing is. */
+  underWay?: () => Promise<Type<unknown>>;
 }
 
 export const MODEL_PAGES = new InjectionToken<ModelPages[]>('pages of models');

@@ -7,6 +7,7 @@ export const LIFECYCLE: ModelPages = {
     { path: 'targets/:target/rollouts', title: 'Rollouts', loadComponent: () => import('./rollouts').then(m => m.RolloutsPage) },
     { path: 'targets/:target/rollouts/:id', title: 'Rollout', loadComponent: () => import('./rollout').then(m => m.RolloutPage) },
   ],
+  underWay: () => import('./under-way').then(m => m.RolloutsUnderWay),
   targetViews: [
     { name: 'Versions and health', route: ['versions'] },
     { name: 'Rollouts', route: ['rollouts'] },

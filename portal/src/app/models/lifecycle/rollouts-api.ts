@@ -17,6 +17,12 @@ export class Rollouts {
     return (await this.http.get(url('/api/v1/rollouts'), { target }, signal)).rollouts;
   }
 
+  /** Of all targets. */
+  async underWay(signal?: AbortSignal): Promise<Rollout[]> {
+    const { rollouts } = await this.http.get(url('/api/v1/rollouts'), { limit: 1000 }, signal);
+    return rollouts.filter(({ status }) => !['completed', 'rolled-back', 'aborted'].includes(status));
+  }
+
   get(id: string, signal?: AbortSignal): Promise<Rollout> {
     return this.http.get(url('/api/v1/rollouts/{id}', { id }), undefined, signal);
   }

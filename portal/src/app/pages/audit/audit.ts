@@ -41,6 +41,7 @@ export class AuditPage {
   protected readonly actions = [
     { value: 'change', text: 'Changes' },
     { value: 'rollback', text: 'Undone changes' },
+    { value: 'call', text: 'Actions' },
     { value: 'sign-in', text: 'Sign-ins' },
     { value: 'administer', text: 'People, backups and workflows' },
     { value: 'read', text: 'Refused reads' },

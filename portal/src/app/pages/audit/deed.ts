@@ -3,7 +3,7 @@ import { nameOf, named } from '../../model/objects';
 import { parsePath } from '../../model/path';
 import { PlaceLink } from '../../ui/place-link';
 
-const VERBS: Record<string, string> = { create: 'Add', update: 'Change', replace: 'Change', delete: 'Remove', read: 'Read', subscribe: 'Follow' };
+const VERBS: Record<string, string> = { create: 'Add', update: 'Change', replace: 'Change', delete: 'Remove', read: 'Read', subscribe: 'Follow', call: 'Call' };
 
 /** What administrators do, by the request that does it. */
 const REQUESTS: [RegExp, (...names: string[]) => string][] = [

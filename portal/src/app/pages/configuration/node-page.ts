@@ -1,5 +1,6 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
+import { ActionButtons } from '../../action/action-buttons';
 import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { Query } from '../../api/http';
@@ -36,7 +37,7 @@ import { GitNote } from './git-note';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [BeginCard, Crumbs, DialCards, FlowSide, GitNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, Crumbs, DialCards, FlowSide, GitNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })

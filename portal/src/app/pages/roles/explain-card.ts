@@ -9,6 +9,7 @@ const WORDS: Record<Action, string> = {
   reveal: 'See secrets in it',
   write: 'Change it',
   subscribe: 'Follow it with gNMI',
+  call: 'Call its actions',
   rollback: 'Undo changes',
   admin: 'Have it in a backup, which needs this on every target',
   audit: 'See who did what',

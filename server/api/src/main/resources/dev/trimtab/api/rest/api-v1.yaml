@@ -854,14 +854,14 @@ paths:
                     items:
                       title: NodeAction
                       type: object
-                      required: [name, path, may-call, implemented, input, output]
+                      required: [name, path, may-call, implemented]
                       properties:
                         name: {type: string}
                         path: {type: string, description: Of the action on this node.}
                         may-call: {type: boolean, description: Whether you have the right to call it.}
                         implemented: {type: boolean, description: 'Whether a feature, a plugin or an adapter may answer it.'}
-                        input: {type: object, description: The JSON schema of the input.}
-                        output: {type: object, description: The JSON schema of the output.}
+                        input: {type: object, description: The JSON schema of the input; only if it is implemented.}
+                        output: {type: object, description: The JSON schema of the output; only if it is implemented.}
     post:
       operationId: callAction
       tags: [data]

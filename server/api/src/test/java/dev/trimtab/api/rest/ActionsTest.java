@@ -195,6 +195,13 @@ class ActionsTest {
     }
 
     @Test
+    void leafOfAnInputHasAPickList() {
+        Answer picks = rest.get("/api/v1/targets/works/pick-list?path=" + Urls.encode("/pump[name=a]/start/valve"));
+
+        assertThat(picks.json().findValuesAsText("value")).as(picks.text()).containsExactly("v1");
+    }
+
+    @Test
     void rpcIsAnActionOfTheRoot() {
         answer = _ -> json("{'line': [{'text': 'b'}, {'text': 'a'}]}");
 

@@ -7,8 +7,10 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.PickedValue;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -71,7 +73,7 @@ public final class PickService {
     }
 
     private static Instance visibleLeaf(VisibleTarget visible, Path leaf) {
-        Instance instance = visible.resolve(leaf);
+        Instance instance = inInput(visible, leaf).orElseGet(() -> visible.resolve(leaf));
         if (!visible.visibility().visible(instance.path())) {
             throw new Failure.NotFound(leaf + " does not exist").asException();
         }
@@ -80,6 +82,24 @@ public final class PickService {
             throw new Failure.Malformed(leaf, leaf + " is no leaf").asException();
         }
         return instance;
+    }
+
+    /** A node of the input of an action, which no tree has. */
+    private static Optional<Instance> inInput(VisibleTarget visible, Path leaf) {
+        List<PathElement> elements = leaf.elements();
+        for (int end = 1; end < elements.size(); end++) {
+            var place = new Path(elements.subList(0, end));
+            var below = new Path(elements.subList(end, elements.size()));
+            Optional<SchemaNode> schema = SchemaAction.at(visible.model().root(), place)
+                    .flatMap(action -> action.input().descendant(below));
+            if (schema.isPresent()) {
+                return Optional.of(new Instance(
+                        leaf,
+                        schema.get(),
+                        visible.resolve(place.parent()).id().node(schema.get().id())));
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<PickedValue> ofModel(VisibleTarget visible, Supplier<List<VisibleTarget>> all, Instance leaf) {

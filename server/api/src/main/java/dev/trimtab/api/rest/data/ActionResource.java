@@ -55,8 +55,10 @@ public final class ActionResource {
                     .put("path", offer.path().toString())
                     .put("may-call", offer.mayCall())
                     .put("implemented", offer.isImplemented());
-            json.set("input", FormSchema.whole(model, offer.action().input()));
-            json.set("output", FormSchema.whole(model, offer.action().output()));
+            if (offer.isImplemented()) { // a vendor's model has thousands of others
+                json.set("input", FormSchema.whole(model, offer.action().input()));
+                json.set("output", FormSchema.whole(model, offer.action().output()));
+            }
         }
         ctx.contentType(Media.JSON.type()).result(Json.bytes(answer));
     }

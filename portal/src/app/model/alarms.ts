@@ -1,0 +1,82 @@
+import { label, withoutModule } from './names';
+import { named } from './objects';
+import { parsePath } from './path';
+
+/** The worst first. */
+export const SEVERITIES = ['critical', 'major', 'minor', 'warning', 'indeterminate'] as const;
+export type Severity = (typeof SEVERITIES)[number];
+
+export interface Alarm {
+  resource: string;
+  target: string;
+  type: string;
+  qualifier: string;
+  severity: Severity;
+  text: string;
+  advice: string;
+  link: string;
+  raised: string;
+  operatorState: 'none' | 'ack' | 'closed';
+  operator?: string;
+  note?: string;
+  shelf?: string;
+  shelvedUntil?: string;
+  /** Of its entry in the target `system`. */
+  path: string;
+  mayCall: boolean;
+  beneath?: Alarm[];
+  beneathTotal?: number;
+}
+
+export interface AlarmList {
+  fresh: boolean;
+  unchecked: string[];
+  counts: Record<Severity | 'closed' | 'shelved', number>;
+  total: number;
+  alarms: Alarm[];
+}
+
+/** How many are not closed. */
+export function openCount({ counts }: AlarmList): number {
+  return SEVERITIES.reduce((sum, severity) => sum + counts[severity], 0);
+}
+
+export function isSevere(severity: Severity): boolean {
+  return severity === 'critical' || severity === 'major';
+}
+
+export function whatOf({ type, qualifier }: Alarm): string {
+  return label(withoutModule(type)) + (qualifier ? `: ${qualifier}` : '');
+}
+
+/** Its resource as people speak of it, such as "acme / Site berlin". */
+export function whereOf({ resource, target }: Alarm): string {
+  const path = parsePath(resource.slice(resource.indexOf(':') + 1));
+  if (!path.length) return target === 'system' ? 'This server' : target;
+  const { above, name, leaf } = named(target, path);
+  return (target === 'system' ? '' : above) + name + (leaf ? `, ${leaf}` : '');
+}
+
+/** What is known when the first page is drawn. */
+export interface Knowledge {
+  isConnected: boolean;
+  /** Undefined until the first answer. */
+  alarms?: AlarmList;
+  /** How many things wait for the reader; undefined until the first answer. */
+  waiting?: number;
+  /** Whether the last try to read one of them has failed. */
+  hasFailed: boolean;
+}
+
+/** The heading of the first page. All is well only if everything was checked a moment ago, and nothing was found. */
+export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge): { text: string; isWell: boolean } {
+  const not = (text: string) => ({ text, isWell: false });
+  if (!isConnected) return not('The state is not known');
+  const open = alarms ? openCount(alarms) : 0;
+  const waits = waiting === 1 ? 'one thing waits for you' : `${waiting} things wait for you`;
+  if (open) return not(`${open === 1 ? 'One alarm' : `${open} alarms`}${waiting ? `, and ${waits}` : ''}`);
+  if (waiting) return not(waits[0].toUpperCase() + waits.slice(1));
+  if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');
+  if (!alarms || waiting === undefined) return not('Checking');
+  return alarms.total || alarms.counts.closed ? not('No open alarms') : { text: 'All is well', isWell: true };
+}
