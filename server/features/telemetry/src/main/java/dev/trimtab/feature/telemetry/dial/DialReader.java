@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.api.metrics.Prometheus;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -93,7 +94,7 @@ final class DialReader implements Controller {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             bindings.dials()
                     .forEach(dial ->
-                            threads.execute(() -> next.put(dial, of(dial).next(dial, source, prometheus, now))));
+                            threads.execute(() -> next.put(dial, of(dial).next(dial, bindings.server(), prometheus, now))));
         }
         readings = next;
         polled = bindings;
