@@ -50,7 +50,7 @@ export class Attention {
   }
 
   list(shelved: boolean, signal: AbortSignal): Promise<AlarmList> {
-    return this.get('/api/v1/alarms', signal, { limit: this.isShown ? ALARMS_MAX : 1, shelved: shelved || undefined });
+    return this.get(url('/api/v1/alarms'), signal, { limit: this.isShown ? ALARMS_MAX : 1, shelved: shelved || undefined });
   }
 
   private async waitingFor(signal: AbortSignal): Promise<Waiting> {

@@ -45,7 +45,7 @@ export class Menu {
     const [alarms, waiting] = [this.attention.alarms.value(), this.attention.waiting.value()];
     const need = (count = 0, what = 'for you', isSevere = false) => (count ? { count, what, isSevere } : undefined);
     return {
-      '/': need((alarms ? openCount(alarms) : 0) + (this.attention.waitingCount() ?? 0), 'to look at', !!(alarms?.counts.critical || alarms?.counts.major)),
+      '/': need((alarms ? openCount(alarms) : 0) + (this.attention.waitingCount() ?? 0), 'to look at', !!(alarms?.counts['critical'] || alarms?.counts['major'])),
       '/workflows': need(waiting?.questions.length),
       '/approvals': need(waiting?.approvals.length),
       '/loops': need(waiting?.proposals.length),

@@ -4,7 +4,7 @@ import { placesOfActions } from './actions';
 import { Alarm, AlarmList, Knowledge, verdict, whereOf } from './alarms';
 
 const NONE = { critical: 0, major: 0, minor: 0, warning: 0, indeterminate: 0, closed: 0, shelved: 0 };
-const EMPTY: AlarmList = { fresh: true, unchecked: [], counts: NONE, total: 0, alarms: [] };
+const EMPTY: AlarmList = { checked: '', fresh: true, unchecked: [], counts: NONE, total: 0, alarms: [] };
 const WELL: Knowledge = { isConnected: true, alarms: EMPTY, waiting: 0, hasFailed: false };
 
 it('says that all is well only if the list is empty and fresh', () => {

@@ -1,40 +1,13 @@
+import type { Alarm, AlarmList } from './api-types';
 import { label, withoutModule } from './names';
 import { named } from './objects';
 import { parsePath } from './path';
 
+export type { Alarm, AlarmList };
+type Severity = Alarm['severity'];
+
 /** The worst first. */
-export const SEVERITIES = ['critical', 'major', 'minor', 'warning', 'indeterminate'] as const;
-export type Severity = (typeof SEVERITIES)[number];
-
-export interface Alarm {
-  resource: string;
-  target: string;
-  type: string;
-  qualifier: string;
-  severity: Severity;
-  text: string;
-  advice: string;
-  link: string;
-  raised: string;
-  operatorState: 'none' | 'ack' | 'closed';
-  operator?: string;
-  note?: string;
-  shelf?: string;
-  shelvedUntil?: string;
-  /** Of its entry in the target `system`. */
-  path: string;
-  mayCall: boolean;
-  beneath?: Alarm[];
-  beneathTotal?: number;
-}
-
-export interface AlarmList {
-  fresh: boolean;
-  unchecked: string[];
-  counts: Record<Severity | 'closed' | 'shelved', number>;
-  total: number;
-  alarms: Alarm[];
-}
+export const SEVERITIES: Severity[] = ['critical', 'major', 'minor', 'warning', 'indeterminate'];
 
 /** How many are not closed. */
 export function openCount({ counts }: AlarmList): number {
@@ -78,5 +51,5 @@ export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge):
   if (waiting) return not(waits[0].toUpperCase() + waits.slice(1));
   if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');
   if (!alarms || waiting === undefined) return not('Checking');
-  return alarms.total || alarms.counts.closed ? not('No open alarms') : { text: 'All is well', isWell: true };
+  return alarms.total || alarms.counts['closed'] ? not('No open alarms') : { text: 'All is well', isWell: true };
 }

@@ -7,3 +7,5 @@ export type Violation = components['schemas']['ApiViolation'];
 export type Edit = components['schemas']['Review']['edits'][number];
 export type Operation = components['schemas']['Operation'];
 export type Hit = paths['/api/v1/search']['get']['responses'][200]['content']['application/json']['results'][number];
+export type Alarm = components['schemas']['Alarm'];
+export type AlarmList = paths['/api/v1/alarms']['get']['responses'][200]['content']['application/json'];

@@ -36,7 +36,7 @@ export class AlarmSection {
   );
   protected readonly showsShelved = signal(false);
   protected readonly shelf = resource({
-    params: () => (this.showsShelved() ? this.list()?.counts.shelved : undefined),
+    params: () => (this.showsShelved() ? this.list()?.counts['shelved'] : undefined),
     loader: ({ abortSignal }) => this.attention.list(true, abortSignal),
   });
   protected readonly shelved = latest(this.shelf);

@@ -1,5 +1,9 @@
 package dev.trimtab.core.pick;
 
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.Places;
+import dev.trimtab.engine.schema.SchemaNode;
+import java.util.stream.Stream;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
@@ -93,8 +97,11 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
                 .orElse(List.of())
                 .stream()
                 .filter(match -> !match.instance().schema().isSecret())
-                .map(match -> value(
-                        match.instance().schema().type().canonical(match.node().body()), ""))
-                .toList();
-    }
+                .flatMap(match -> values(match).map(one -> value(match.instance().schema().type().canonical(one), "")))
+.toList();
+}
+
+private static Stream<Object> values(Match match) {
+return match.instance().schema().kind() == SchemaNode.Kind.LEAF_LIST ? Places.values(match.node()).stream() : Stream.of(match.node().body());
+}
 }
