@@ -10,7 +10,7 @@ value:
     - {name: coreBundle, value: sd-core} # has one release, of the chart sd-core
     - {name: coreVersion, value: 1.0.0}
     - {name: userPlaneAddress, value: upf.NAMESPACE.svc} # how the core reaches the user plane
-    - {name: userPlaneEndpoint, value: 'http://upf.NAMESPACE.svc:8080'} # how this server reaches it
+    - {name: userPlaneEndpoint, value: 'http://upf-http.NAMESPACE.svc:8080'} # how this server reaches it; the Service upf has only PFCP
     - {name: coreEndpoint, value: 'http://webui.NAMESPACE.svc:5000/config'}
     - {name: within, value: PT10M} # for each wait
     - {name: settle, value: PT6S} # SD-Core's network functions fetch a change within 5 s after it is applied

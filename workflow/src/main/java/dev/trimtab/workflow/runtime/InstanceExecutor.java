@@ -424,7 +424,7 @@ final class InstanceExecutor {
         List<String> missing = Outcomes.missing(outcome.transaction(), parts);
         if (missing.isEmpty()) {
             boolean isApplied = Outcomes.concernsBackends(outcome.transaction(), parts);
-            String word = Outcomes.isSuperseded(outcome.transaction(), parts) ? "superseded" : "applied";
+            String word = Outcomes.word(outcome.transaction(), parts);
             JsonNode value = JsonNodeFactory.instance.objectNode().put("outcome", isApplied ? word : "none");
             return engine.answer(
                     state,

@@ -49,10 +49,14 @@ final class Outcomes {
         return transaction(index, parts).revisions().keySet().stream().anyMatch(parts.backends());
     }
 
-    /** Whether a backend has confirmed a later configuration, and not this one. */
-    static boolean isSuperseded(long index, WorkflowServices parts) {
+    /** Of a transaction that all backends have answered and none has refused: applied, superseded or not-verified. */
+    static String word(long index, WorkflowServices parts) {
         return answers(transaction(index, parts), parts).stream()
-                .anyMatch(answer -> answer.status() == TargetResult.Status.SUPERSEDED);
+                .map(TargetResult::status)
+                .filter(status -> status != TargetResult.Status.APPLIED)
+                .findFirst()
+                .orElse(TargetResult.Status.APPLIED)
+                .word();
     }
 
     /** Why a backend has refused it; it may have taken a later transaction since, with what was left of this one. */

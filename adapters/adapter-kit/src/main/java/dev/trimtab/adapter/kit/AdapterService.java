@@ -107,6 +107,9 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
             if (Accounting.contains(path)) {
                 return target.accounting(path);
             }
+            if (Deliveries.contains(path)) {
+                return target.deliveries();
+            }
         }
         return target.view();
     }
@@ -129,6 +132,7 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
                 .setDefersEffects(targets.effectAnalyzer()
                         .filter(EffectAnalyzer::defersEffects)
                         .isPresent())
+                .setDeliveries(targets.reportsDeliveries())
                 .setPreview(true);
         return response.addExtension(SetExtension.of(features.build())).build();
     }

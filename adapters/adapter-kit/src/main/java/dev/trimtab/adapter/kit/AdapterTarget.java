@@ -124,7 +124,7 @@ final class AdapterTarget {
             backend.apply(
                     id,
                     writer.write(candidate.root()),
-                    new ChangeInfo(transaction(request), marks.getUndo(), marks.getUnconfirmed()));
+                    new ChangeInfo(transaction(request), marks.getUndo(), marks.getUnconfirmed(), marks.getRevision()));
             file.write(term, request, candidate::json);
             candidate.commit();
             effects.ifPresent(answers -> answers.accepted(marks.getName()));
@@ -193,6 +193,11 @@ final class AdapterTarget {
 
     Backend backend() {
         return backend;
+    }
+
+    /** The deliveries alone. */
+    TargetView deliveries() {
+        return TargetView.of(tree.served(), null, Deliveries.state(backend.deliveries(id)));
     }
 
     /** The accounting alone, which is cheaper than all state; see {@link Accounting#state}. */

@@ -45,6 +45,10 @@ final class AdapterTargets {
         return () -> listeners.remove(listener);
     }
 
+    boolean reportsDeliveries() {
+        return backend.reportsDeliveries();
+    }
+
     boolean wantsEachTransaction() {
         return backend.wantsEachTransaction();
     }

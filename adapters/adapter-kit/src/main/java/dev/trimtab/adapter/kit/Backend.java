@@ -52,6 +52,19 @@ public interface Backend extends AutoCloseable {
         return false;
     }
 
+    /** Whether {@link #apply} returns before the systems have the change, and {@link #deliveries} says when they do. Always the same answer. */
+    default boolean reportsDeliveries() {
+        return false;
+    }
+
+    /**
+     * How far the changes have come: the newest, each one that is pending or refused, and those that have ended in the last minute. Asks no
+     * system.
+     */
+    default List<Delivery> deliveries(TargetId target) {
+        return List.of();
+    }
+
     /** What {@link #apply} would change, for a dry run. Has no side effects. Systems that would not change are left out. */
     default List<Preview> preview(TargetId target, Configuration configuration) throws BackendException {
         return List.of();

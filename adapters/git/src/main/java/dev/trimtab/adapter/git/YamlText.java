@@ -23,7 +23,7 @@ public final class YamlText {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z][\\w./@:-]*+(?<!:)( [\\w./@-]++)*+");
 
     private static final Pattern KEYWORD = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null|e[-+]?\\d+");
-    private static final Pattern LINES = Pattern.compile("[!-~][ -~\\n]*+");
+    private static final Pattern LINES = Pattern.compile("[!-~][ -~\\n\\u00a1-\\u2027\\u2030-\\ud7ff]*+");
     private static final DumpSettings SETTINGS = DumpSettings.builder()
             .setDefaultFlowStyle(FlowStyle.BLOCK)
             .setIndicatorIndent(2)

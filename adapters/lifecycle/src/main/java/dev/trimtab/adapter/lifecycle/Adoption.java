@@ -67,7 +67,7 @@ final class Adoption {
     /** What runs, and what the model would replace. */
     String summary() {
         List<String> changes = new ArrayList<>();
-        if (!running.version().equals(wanted.version())) {
+        if (!wanted.hasVersion(running.version())) {
             changes.add((isDowngrade() ? "downgrade" : "upgrade") + " it to " + wanted.version());
         }
         if (!dropped.isEmpty()) {
@@ -87,8 +87,8 @@ final class Adoption {
 
     /** A version that cannot be compared may be a later one. */
     private boolean isDowngrade() {
-        Semver present = Semver.parse(running.version());
-        return present == null || new Semver(wanted.version()).isLowerThan(present);
+        Semver present = Semver.parse(ReleaseSpec.plain(running.version()));
+        return present == null || new Semver(ReleaseSpec.plain(wanted.version())).isLowerThan(present);
     }
 
     private static String some(List<String> paths) {

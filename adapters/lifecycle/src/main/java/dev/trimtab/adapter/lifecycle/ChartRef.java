@@ -13,9 +13,16 @@ import java.net.URISyntaxException;
  * @param credentials empty for none
  * @param path the chart's folder in the Git repository; empty for a chart repository
  * @param tagPrefix what a Git tag has before the version
+ * @param upgradesCrds whether those in its folder {@code crds} are applied before each upgrade
  */
 record ChartRef(
-        String name, String repository, boolean isPlainHttp, String credentials, String path, String tagPrefix) {
+        String name,
+        String repository,
+        boolean isPlainHttp,
+        String credentials,
+        String path,
+        String tagPrefix,
+        boolean upgradesCrds) {
     /** @param chart an entry of {@code /chart} */
     static ChartRef of(JsonNode chart) {
         boolean isGit = !chart.has("repository");
@@ -26,7 +33,8 @@ record ChartRef(
                 origin.path("plain-http").asBoolean(),
                 origin.path("credentials").asText(),
                 origin.path("chart-path").asText(),
-                origin.path("tag-prefix").asText());
+                origin.path("tag-prefix").asText(),
+                chart.path("crds").asText().equals("upgrade"));
     }
 
     boolean isGit() {

@@ -3,8 +3,10 @@ package dev.trimtab.adapter.lifecycle;
 import dev.trimtab.adapter.kit.Remark;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What one cluster should run.
@@ -50,6 +52,14 @@ record ClusterPlan(
         return deployments.stream()
                 .filter(deployment -> deployment.releases().stream().anyMatch(release -> release.is(id)))
                 .findAny();
+    }
+
+    /** By the ids of the releases. One changes with the release, and with the way to the cluster. */
+    Map<String, String> fingerprints() {
+        String way = Owner.digest(destination.toString()).substring(0, 8);
+        return releases().stream()
+                .collect(Collectors.toMap(
+                        ReleaseSpec::id, release -> way + release.fingerprint().substring(0, 16)));
     }
 
     /** Those that provide an API come before those that need it. */

@@ -20,27 +20,38 @@ import org.jspecify.annotations.Nullable;
 /** What is known of one cluster, as the model's state. Not thread-safe. */
 final class ClusterState {
     private static final int MESSAGE_MAX = 1024;
-    /** So that a poll which finds nothing new is mostly no change of state. */
+    /** So that a poll which finds nothing new is mostly no change of state. It does not apply soon after a change, when a rollout waits. */
     private static final Duration OBSERVED_STEP = Duration.ofMinutes(1);
 
     private final String cluster;
     private Observation observation = Observation.NONE;
     private @Nullable Instant observed;
+    private boolean isThroughFleet;
     /** The versions that ran last, which stay known while the cluster is offline or on its way to another. */
     private Map<String, String> chartVersions = Map.of();
 
     private Map<String, String> bundleVersions = Map.of();
 
-    ClusterState(String cluster) {
+    /** When the status of a release last changed. */
+    private Instant changed = Instant.MIN;
+
+    ClusterState(String cluster, LastSeen last) {
         this.cluster = cluster;
+        this.observed = last.observed() == 0 ? null : Instant.ofEpochSecond(last.observed());
+        this.chartVersions = last.charts();
+        this.bundleVersions = last.bundles();
     }
 
     /** @param plan the one that the pass was made for */
     void update(ClusterPlan plan, Observation now) {
         Instant at = now.observed();
+        isThroughFleet = plan.destination().fleet() != null;
+        Instant present = Instant.now();
+        changed = now.releases().equals(observation.releases()) ? changed : present;
         if (at != null
                 && (observed == null
-                        || !now.releases().equals(observation.releases())
+                        || isThroughFleet
+                        || present.isBefore(changed.plus(OBSERVED_STEP))
                         || at.isAfter(observed.plus(OBSERVED_STEP)))) {
             observed = at.truncatedTo(ChronoUnit.SECONDS);
         }
@@ -61,6 +72,13 @@ final class ClusterState {
         bundleVersions = Map.copyOf(bundles);
     }
 
+    /** What is to be known after a restart. */
+    LastSeen lastSeen(ClusterPlan plan) {
+
+        return new LastSeen(
+                observed == null ? 0 : observed.getEpochSecond(), chartVersions, bundleVersions, plan.fingerprints());
+    }
+
     /** Nothing that was read before a move says anything about the new place. */
     void forgetObservation() {
         observation = Observation.NONE;
@@ -70,7 +88,11 @@ final class ClusterState {
     private ReleaseStatus status(ReleaseSpec release) {
         ReleaseStatus status = observation.releases().get(release);
         if (status != null) {
-            return status;
+            // Fleet does not say what runs while it upgrades, or after that has failed.
+            boolean isRemembered = status.runningVersion().isEmpty() && isThroughFleet;
+            return isRemembered
+                    ? new ReleaseStatus(status.health(), chartVersions.getOrDefault(release.id(), ""), status.message())
+                    : status;
         }
         boolean isOnline = observation.connection() == Observation.Connection.ONLINE;
         return new ReleaseStatus(

@@ -26,6 +26,7 @@ final class ClusterWorker {
     private final Shared shared;
     private final LifecycleSettings settings;
     private final ClusterState state;
+    private final LastSeenWriter lastSeen;
     private final Loop loop;
     private final Map<String, Deployer> deployers = new HashMap<>();
 
@@ -47,12 +48,13 @@ final class ClusterWorker {
         void report(String cluster, @Nullable String state, @Nullable BackendException failure);
     }
 
-    ClusterWorker(String name, Host host, Shared shared) {
+    ClusterWorker(String name, Host host, Shared shared, LastSeen last) {
         this.name = name;
         this.host = host;
         this.shared = shared;
         this.settings = shared.settings();
-        this.state = new ClusterState(name);
+        this.state = new ClusterState(name, last);
+        this.lastSeen = new LastSeenWriter(name, shared.storage(), last);
         this.loop =
                 new Loop("cluster-" + name, this::pass, () -> deployers.values().forEach(Deployer::close));
     }
@@ -82,6 +84,8 @@ final class ClusterWorker {
     private Duration pass() {
         ClusterPlan wanted = plan();
         Observation observation = observe(wanted);
+        Duration pause;
+        LastSeen seen;
         synchronized (this) {
             if (!Objects.equals(plan, wanted) || Thread.currentThread().isInterrupted()) {
                 return Duration.ZERO;
@@ -94,8 +98,14 @@ final class ClusterWorker {
             } else if (failure != null) {
                 host.report(name, null, failure);
             }
-            return nextPause(deployers.values().stream().anyMatch(Deployer::isWatched), failure == null);
+            pause = nextPause(deployers.values().stream().anyMatch(Deployer::isWatched), failure == null);
+            shared.changes().observed(name, wanted, observation);
+            seen = wanted == null ? null : state.lastSeen(wanted);
         }
+        if (seen != null) {
+            lastSeen.write(seen, observation.connection() == Observation.Connection.ONLINE);
+        }
+        return pause;
     }
 
     /** Polls often after a change, and less often the longer the cluster takes. */
@@ -149,7 +159,9 @@ final class ClusterWorker {
         try {
             // A Config Repo may still have a commit with new files on its way.
             if (!ledger.ids().isEmpty() || former.repo() != null) {
-                problem = deployer(former).converge(former, List.of()).problem();
+                Deployer deployer = deployer(former);
+                problem = deployer.converge(former, List.of()).problem();
+                problem = deployer.isBusy() ? null : problem;
             }
         } catch (BackendException e) {
             problem = e;

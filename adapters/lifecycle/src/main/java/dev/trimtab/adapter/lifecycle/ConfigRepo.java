@@ -36,6 +36,9 @@ final class ConfigRepo {
 
     private static final int POLLS_PER_DRIFT_CHECK = 10;
 
+    private static final String PLACEHOLDER =
+            "This file keeps the folder in Git. Flux does not uninstall the releases of a folder that is gone.\n";
+
     private final Shared shared;
     private final Loop loop;
     private final Deque<Commit> waiting = new ArrayDeque<>();
@@ -74,6 +77,7 @@ final class ConfigRepo {
 
     /** @param clusters no releases for a cluster that leaves */
     synchronized void submit(Map<String, List<ReleaseSpec>> clusters, Optional<TransactionInfo> transaction) {
+        failure = null; // it says nothing of this commit
         var commit = new Commit(clusters, transaction);
         waiting.add(waiting.size() < WAITING_MAX ? commit : waiting.removeLast().then(commit));
         loop.wake();
@@ -237,6 +241,11 @@ final class ConfigRepo {
             if (rest.remove(id)) {
                 batch.delete(git.key(path(cluster, id)));
             }
+        }
+        boolean hasFiles = !rest.isEmpty()
+                || releases.stream().anyMatch(release -> isAllowed(release) || files.contains(release.id()));
+        if (!files.isEmpty() && !hasFiles) {
+            batch.put(git.file(folder(cluster) + "README.md", Planner.path("cluster", cluster), PLACEHOLDER), false);
         }
         return rest;
     }

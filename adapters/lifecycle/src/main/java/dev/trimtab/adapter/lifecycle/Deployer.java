@@ -16,6 +16,11 @@ interface Deployer extends AutoCloseable {
     /** What the last pass found with the adapter's labels, and in neither ledger nor configuration; for people. */
     List<String> leftBehind();
 
+    /** Whether it is changing a release in the background. It wakes the worker at the end. */
+    default boolean isBusy() {
+        return false;
+    }
+
     /** Whether the worker is woken by every change, so that it need not poll often. */
     default boolean isWatched() {
         return false;

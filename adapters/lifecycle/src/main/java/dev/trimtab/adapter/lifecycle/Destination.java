@@ -21,6 +21,9 @@ record Destination(
         @Nullable String credentials,
         @Nullable Workspace fleet,
         @Nullable Repo repo) {
+    /** The {@link #place} of the method {@code helm}. */
+    static final String HELM = "Helm";
+
     /** A namespace of an entry of {@code /fleet-manager}. */
     record Workspace(String manager, String namespace) {}
 
@@ -65,7 +68,7 @@ record Destination(
         if (fleet != null) {
             return "the Fleet manager '" + fleet.manager() + "' (" + fleet.namespace() + ")";
         }
-        return repo == null ? "Helm" : "the Config Repo '" + repo.name() + "' (" + repo.folder() + ")";
+        return repo == null ? HELM : "the Config Repo '" + repo.name() + "' (" + repo.folder() + ")";
     }
 
     boolean hasApiServer() {

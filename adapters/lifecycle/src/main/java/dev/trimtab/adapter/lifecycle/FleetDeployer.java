@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
@@ -22,11 +23,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Deploys to one cluster through its Fleet manager. */
 final class FleetDeployer implements Deployer {
+    private static final Duration REACTION = Duration.ofMinutes(1);
+
     private final Owner owner;
     private final FleetManager manager;
     private final Shared shared;
-    private Map<String, String> lastRunning = Map.of();
+    private final Map<String, OldFailures> oldFailures = new HashMap<>();
     private List<String> leftBehind = List.of();
+
+    /**
+     * What Fleet showed when a spec was written. Its conditions name no generation, so the same words count for the new spec only after Fleet
+     * has had the time to replace them.
+     */
+    private record OldFailures(Set<String> words, Instant until) {}
 
     FleetDeployer(String cluster, FleetManager manager, Shared shared) {
         this.owner = shared.owner(cluster);
@@ -67,13 +76,10 @@ final class FleetDeployer implements Deployer {
             List<ObjectNode> deployments =
                     namespace.isEmpty() ? List.of() : client.list(FleetObjects.BUNDLE_DEPLOYMENT, namespace, "");
             Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
-            Map<String, String> running = new HashMap<>();
+            oldFailures.values().removeIf(old -> old.until().isBefore(Instant.now()));
             for (ReleaseSpec release : releases) {
-                ReleaseStatus status = converge(release, deployments);
-                statuses.put(release, status);
-                running.put(release.id(), status.runningVersion());
+                statuses.put(release, converge(release, deployments));
             }
-            lastRunning = Map.copyOf(running);
             remove(ledger, releases);
             return observation(cluster, statuses);
         }
@@ -100,34 +106,56 @@ final class FleetDeployer implements Deployer {
 
         private ReleaseStatus converge(ReleaseSpec release, List<ObjectNode> deployments)
                 throws BackendUnavailableException {
-            String running = lastRunning.getOrDefault(release.id(), "");
+
             try {
                 release.chart().requireAllowed(shared.access());
                 Values values = release.values();
                 if (release.chart().isPlainHttp()) {
                     throw new BackendRefusedException("a HelmOp cannot use a registry without TLS");
                 }
-                boolean isDrifted = !values.secrets().isEmpty()
-                        && secrets.put(objects.secret(release, values)).isDrifted();
-                boolean isGit = release.chart().isGit();
-                OwnedObjects.Held held =
-                        isGit ? gitRepos.put(objects.gitRepo(release)) : helmOps.put(objects.helmOp(release, values));
+                OwnedObjects.Held secret =
+                        values.secrets().isEmpty() ? null : secrets.put(objects.secret(release, values));
+                String secretVersion = secret == null
+                        ? ""
+                        : secret.object().at("/metadata/resourceVersion").asText();
+                OwnedObjects.Held held = release.chart().isGit()
+                        ? gitRepos.put(objects.gitRepo(release))
+                        : helmOps.put(objects.helmOp(release, values, secretVersion));
                 deleteRest(List.of(owner.name(release.id()))); // what the release needed before
-                if (isDrifted || held.isDrifted()) {
+                if ((secret != null && secret.isDrifted()) || held.isDrifted()) {
                     return new ReleaseStatus(
                             Health.DRIFTED,
-                            running,
+                            "",
                             "somebody else has changed '" + owner.name(release.id()) + "' on the Fleet manager");
                 }
-                return isGit
-                        ? FleetStatus.ofGitRepo(release, held.object(), deployments, running)
-                        : FleetStatus.ofHelmOp(release, held.object(), deployments, running);
+                return status(release, held, deployments);
             } catch (BackendException e) {
                 if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
                     throw silent;
                 }
-                return ReleaseStatus.after(e, running);
+                return ReleaseStatus.after(e, "");
             }
+        }
+
+        private ReleaseStatus status(ReleaseSpec release, OwnedObjects.Held held, List<ObjectNode> deployments) {
+            if (held.isNew()) {
+                Set<String> words = FleetStatus.failures(release, held.object(), deployments);
+                oldFailures.compute(
+                        release.id(),
+                        (_, _) -> words.isEmpty()
+                                ? null
+                                : new OldFailures(words, Instant.now().plus(REACTION)));
+            }
+            ReleaseStatus status = FleetStatus.of(release, held.object(), deployments);
+            OldFailures old = oldFailures.get(release.id());
+            return old != null
+                            && status.health() == Health.FAILED
+                            && old.words().contains(status.message())
+                    ? new ReleaseStatus(
+                            Health.PROGRESSING,
+                            "",
+                            "Fleet still shows the failure from before the change: " + status.message())
+                    : status;
         }
     }
 

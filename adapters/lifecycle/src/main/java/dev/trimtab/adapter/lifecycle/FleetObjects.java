@@ -14,6 +14,9 @@ final class FleetObjects {
     static final KubeKind BUNDLE_DEPLOYMENT = KubeKind.namespaced(API, "BundleDeployment");
     static final String VALUES_KEY = "values.yaml";
 
+    /** A digest of the spec. Fleet copies this label to the BundleDeployments that it makes of that spec. */
+    static final String SPEC = "trimtab.dev/spec";
+
     private final Owner owner;
     private final String workspace;
     private final boolean correctsDrift;
@@ -24,7 +27,8 @@ final class FleetObjects {
         this.correctsDrift = correctsDrift;
     }
 
-    ObjectNode helmOp(ReleaseSpec release, Values values) {
+    /** @param secretVersion changes with the Secret of values; empty without one */
+    ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion) {
         ObjectNode object = targeted(HELM_OP, release);
         ObjectNode spec = object.withObjectProperty("spec").put("defaultNamespace", release.namespace());
         ChartRef chart = release.chart();
@@ -57,6 +61,8 @@ final class FleetObjects {
                     .put("namespace", release.namespace())
                     .put("key", VALUES_KEY);
         }
+        String digest = Owner.digest(spec + secretVersion);
+        spec.putObject("labels").put(SPEC, digest);
         return object;
     }
 
@@ -78,6 +84,7 @@ final class FleetObjects {
         if (!chart.credentials().isEmpty()) {
             spec.put("clientSecretName", chart.credentials());
         }
+        object.withObject("/metadata/labels").put(SPEC, Owner.digest(spec.toString()));
         return object;
     }
 

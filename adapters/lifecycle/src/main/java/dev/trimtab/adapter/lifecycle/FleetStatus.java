@@ -5,72 +5,81 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the status of one release from Fleet's objects. */
 final class FleetStatus {
     private static final String LABEL = "fleet.cattle.io/";
 
+    /** Counts the changes of the Secrets that Fleet copies to the cluster. */
+    private static final String COPIES = "downstreamResourcesGeneration";
+
     private FleetStatus() {}
 
     /**
-     * A HelmOp has no {@code observedGeneration}, so its BundleDeployment shows whether Fleet has seen the wanted version.
+     * A BundleDeployment counts only if Fleet has made it of the present spec. The running version is empty unless that spec is installed.
      *
+     * @param source a HelmOp or a GitRepo; the second may have several BundleDeployments
      * @param deployments the cluster's BundleDeployments
-     * @param lastRunning the version that was seen running before
      */
-    static ReleaseStatus ofHelmOp(
-            ReleaseSpec release, JsonNode helmOp, List<ObjectNode> deployments, String lastRunning) {
-        List<ObjectNode> own = labelled(deployments, "bundle-name", helmOp);
-        if (own.isEmpty()) {
-            return waiting(helmOp, release, "");
-        }
-        JsonNode deployment = own.getFirst();
-        JsonNode helm = deployment.at("/spec/options/helm");
-        String running = isApplied(deployment) ? helm.path("version").asText() : lastRunning;
-        // Fleet may keep the values in a Secret of its own.
-        boolean hasValues = deployment.at("/spec/valuesHash").isTextual()
-                || Values.areSame(helm.path("values"), helmOp.at("/spec/helm/values"));
-        return helm.path("version").asText().equals(release.version()) && hasValues
-                ? of(deployment, running)
-                : waiting(helmOp, release, running);
-    }
-
-    /** As {@link #ofHelmOp}; a GitRepo may have several BundleDeployments. */
-    static ReleaseStatus ofGitRepo(
-            ReleaseSpec release, JsonNode gitRepo, List<ObjectNode> deployments, String lastRunning) {
-        List<ObjectNode> own = labelled(deployments, "repo-name", gitRepo);
-        String commit = gitRepo.at("/status/commit").asText();
-        boolean isCurrent = gitRepo.at("/status/observedGeneration").asLong(-1)
-                        == gitRepo.at("/metadata/generation").asLong()
-                && !gitRepo.at("/status/gitJobStatus").asText().equals("InProgress")
-                && failure(gitRepo, "Stalled", "True").isEmpty()
-                && own.stream()
-                        .allMatch(deployment -> label(deployment, "commit").equals(commit));
+    static ReleaseStatus of(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments) {
+        List<ObjectNode> own = own(release, source, deployments);
+        JsonNode spec = source.at(release.chart().isGit() ? "/metadata/labels" : "/spec/labels")
+                .path(FleetObjects.SPEC);
+        boolean isCurrent = own.stream()
+                .allMatch(deployment -> deployment
+                        .at("/metadata/labels")
+                        .path(FleetObjects.SPEC)
+                        .equals(spec));
         return own.stream()
                 .filter(_ -> isCurrent)
-                .map(deployment -> of(deployment, isApplied(deployment) ? release.version() : lastRunning))
+                .map(deployment -> of(deployment, release.version()))
                 .max(Comparator.comparing(ReleaseStatus::health))
-                .orElseGet(() -> waiting(gitRepo, release, lastRunning));
+                .orElseGet(() -> waiting(source, release));
     }
 
-    private static ReleaseStatus waiting(JsonNode source, ReleaseSpec release, String running) {
-        return failure(source, "Accepted", "False")
-                .or(() -> failure(source, "Stalled", "True"))
-                .map(words -> new ReleaseStatus(Health.FAILED, running, words))
+    /** The words of all failures that Fleet shows for a release at present. */
+    static Set<String> failures(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments) {
+        return Stream.concat(
+                        refusal(source).stream(),
+                        own(release, source, deployments).stream().flatMap(deployment -> error(deployment).stream()))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<ObjectNode> own(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments) {
+        return labelled(deployments, release.chart().isGit() ? "repo-name" : "bundle-name", source);
+    }
+
+    private static ReleaseStatus waiting(JsonNode source, ReleaseSpec release) {
+        return refusal(source)
+                .map(words -> new ReleaseStatus(Health.FAILED, "", words))
                 .orElse(new ReleaseStatus(
-                        Health.PROGRESSING,
-                        running,
-                        "Fleet has not sent " + release.version() + " to the cluster yet"));
+                        Health.PROGRESSING, "", "Fleet has not sent " + release.version() + " to the cluster yet"));
+    }
+
+    private static Optional<String> refusal(JsonNode source) {
+        return failure(source, "Accepted", "False").or(() -> failure(source, "Stalled", "True"));
+    }
+
+    /** After an error that trying again does not mend, the agent marks the deployment as applied, and says why in {@code Installed}. */
+    private static Optional<String> error(JsonNode deployment) {
+        return failure(deployment, isApplied(deployment) ? "Installed" : "Deployed", "False")
+                .map(words -> "ErrApplied: " + words);
     }
 
     /** Fleet's own order of states. */
     private static ReleaseStatus of(JsonNode deployment, String running) {
         JsonNode status = deployment.path("status");
-        if (!isApplied(deployment)) {
-            return failure(deployment, "Deployed", "False")
-                    .map(words -> new ReleaseStatus(Health.FAILED, running, "ErrApplied: " + words))
-                    .orElse(new ReleaseStatus(Health.PROGRESSING, running, "WaitApplied"));
+        Optional<String> error = error(deployment);
+        if (error.isPresent()) {
+            return new ReleaseStatus(Health.FAILED, "", error.get());
+        }
+        if (!isApplied(deployment)
+                || status.path(COPIES).asLong()
+                        < deployment.path("spec").path(COPIES).asLong()) {
+            return new ReleaseStatus(Health.PROGRESSING, "", "WaitApplied");
         }
         if (!status.path("ready").asBoolean()) {
             return new ReleaseStatus(Health.UNHEALTHY, running, "NotReady" + resources(status.path("nonReadyStatus")));

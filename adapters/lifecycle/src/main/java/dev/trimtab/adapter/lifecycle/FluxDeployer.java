@@ -23,7 +23,11 @@ final class FluxDeployer implements Deployer {
     private final Shared shared;
     private final KubeSession session;
     private final FluxObjects objects;
+    private final Map<String, Attempt> attempts = new HashMap<>();
     private List<String> leftBehind = List.of();
+
+    /** Trimtab's digest of a release's values, with Flux's digest and conditions after it has tried them. */
+    private record Attempt(String values, String configDigest, String conditions) {}
 
     FluxDeployer(String cluster, ConfigRepo repo, Shared shared) {
         this.owner = shared.owner(cluster);
@@ -64,9 +68,9 @@ final class FluxDeployer implements Deployer {
             }
         }
         if (!destination.hasApiServer()) {
-            String words =
-                    unpushed.isEmpty() ? "committed; without credentials, the cluster's status cannot be read" : "";
-            releases.forEach(release -> statuses.putIfAbsent(release, new ReleaseStatus(Health.UNKNOWN, "", words)));
+            ReleaseStatus status =
+                    unpushed.isEmpty() ? ReleaseStatus.UNREADABLE : new ReleaseStatus(Health.UNKNOWN, "", "");
+            releases.forEach(release -> statuses.putIfAbsent(release, status));
             return new Observation(Observation.Connection.UNKNOWN, null, problem, statuses);
         }
         if (problem instanceof BackendRefusedException refusal) {
@@ -94,17 +98,49 @@ final class FluxDeployer implements Deployer {
         client.list(FluxObjects.HELM_RELEASE, FluxObjects.NAMESPACE, owner.selector())
                 .forEach(object -> held.put(object.at("/metadata/name").asText(), object));
         for (ReleaseSpec release : releases) {
-            if (!release.values().secrets().isEmpty()) {
-                secrets.put(objects.secret(release));
-            }
+            String name = owner.name(release.id());
+            JsonNode helmRelease = held.getOrDefault(name, MissingNode.getInstance());
+            JsonNode source = helmRelease.isMissingNode()
+                    ? helmRelease
+                    : client.get(FluxObjects.sourceKind(release.chart()), FluxObjects.NAMESPACE, name)
+                            .map(JsonNode.class::cast)
+                            .orElse(MissingNode.getInstance());
+            ReleaseStatus status = FluxStatus.of(
+                    release,
+                    new FluxStatus.Pair(objects.source(release), source),
+                    new FluxStatus.Pair(objects.helmRelease(release), helmRelease));
             statuses.put(
                     release,
-                    FluxStatus.of(
-                            release,
-                            objects.helmRelease(release),
-                            held.getOrDefault(owner.name(release.id()), MissingNode.getInstance())));
+                    release.values().secrets().isEmpty() ? status : withSecret(release, secrets, helmRelease, status));
         }
+        attempts.keySet().retainAll(ids(releases));
         secrets.delete(settled.stream().map(owner::name).toList());
+    }
+
+    /** Writes the Secret. A new one leaves the HelmRelease as it is, so its status counts only once Flux has tried other values. */
+    private ReleaseStatus withSecret(
+            ReleaseSpec release, OwnedObjects secrets, JsonNode helmRelease, ReleaseStatus status)
+            throws BackendException {
+        boolean isNew = secrets.put(objects.secret(release)).isNew();
+        var now = new Attempt(
+                Owner.digest(release.values().all().toString()),
+                helmRelease.at("/status/lastAttemptedConfigDigest").asText(),
+                helmRelease.at("/status/conditions").toString());
+        Attempt last = attempts.computeIfAbsent(
+                release.id(), _ -> isNew ? new Attempt("", now.configDigest(), now.conditions()) : now);
+        boolean isOld = !last.values().equals(now.values())
+                && last.configDigest().equals(now.configDigest())
+                && (status.health() != Health.FAILED || last.conditions().equals(now.conditions()));
+        if (isOld) {
+            return status.health() == Health.PROGRESSING
+                    ? status
+                    : new ReleaseStatus(
+                            Health.PROGRESSING, status.runningVersion(), "Flux has not read the secret values yet");
+        }
+        if (last.values().equals(now.values()) || !last.configDigest().equals(now.configDigest())) {
+            attempts.put(release.id(), now);
+        }
+        return status;
     }
 
     @Override

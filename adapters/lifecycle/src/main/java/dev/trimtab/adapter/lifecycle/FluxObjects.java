@@ -3,6 +3,7 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.YamlText;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.util.List;
 
 /** Flux's objects for the releases of one cluster. They are in Flux's namespace, and name the release's as their target. */
 final class FluxObjects {
@@ -15,6 +16,11 @@ final class FluxObjects {
     private static final KubeKind GIT_REPOSITORY = new KubeKind(SOURCES, "GitRepository", "gitrepositories", true);
     private static final String VALUES_KEY = "values.yaml";
     private static final String INTERVAL = "10m";
+
+    /** Flux also waits for the pods, and their images may come over a slow link. */
+    private static final String TIMEOUT = "15m";
+
+    private static final String RETRY_INTERVAL = "2m";
 
     private final Owner owner;
     private final boolean correctsDrift;
@@ -30,7 +36,7 @@ final class FluxObjects {
                 + YamlText.of(helmRelease(release));
     }
 
-    private ObjectNode source(ReleaseSpec release) {
+    ObjectNode source(ReleaseSpec release) {
         ChartRef chart = release.chart();
         ObjectNode object = object(sourceKind(chart), release);
         ObjectNode spec = object.putObject("spec")
@@ -53,7 +59,7 @@ final class FluxObjects {
         return object;
     }
 
-    private static KubeKind sourceKind(ChartRef chart) {
+    static KubeKind sourceKind(ChartRef chart) {
         if (chart.isGit()) {
             return GIT_REPOSITORY;
         }
@@ -69,7 +75,17 @@ final class FluxObjects {
                 .put("releaseName", release.name())
                 .put("targetNamespace", release.namespace())
                 .put("storageNamespace", release.namespace());
-        spec.putObject("install").put("createNamespace", true);
+        spec.put("timeout", TIMEOUT).putObject("install").put("createNamespace", true);
+        for (String action : List.of("install", "upgrade")) {
+            // Without a strategy, Flux gives up after the first failure.
+            spec.withObjectProperty(action)
+                    .putObject("strategy")
+                    .put("name", "RetryOnFailure")
+                    .put("retryInterval", RETRY_INTERVAL);
+            if (chart.upgradesCrds()) {
+                spec.withObjectProperty(action).put("crds", "CreateReplace");
+            }
+        }
         spec.putObject("driftDetection").put("mode", correctsDrift ? "enabled" : "warn");
         ObjectNode source =
                 spec.objectNode().put("kind", sourceKind(chart).kind()).put("name", name);
@@ -93,6 +109,8 @@ final class FluxObjects {
                     .put("name", name)
                     .put("valuesKey", VALUES_KEY);
         }
+        String digest = Owner.digest(spec.toString());
+        object.withObject("/metadata/labels").put(Owner.DIGEST, digest);
         return object;
     }
 

@@ -3,16 +3,41 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads the status of one release from its HelmRelease. */
 final class FluxStatus {
-    private static final Set<String> SOURCE_FAILURES = Set.of("ArtifactFailed", "SourceNotReady");
+    /** Flux says these also while it is still fetching, so the source decides. */
+    private static final Set<String> WAITS = Set.of("ArtifactFailed", "SourceNotReady", "DependencyNotReady");
+
+    private static final Pattern CHART_ERROR = Pattern.compile("(?i)invalid|failed|error|not found|no chart");
 
     private FluxStatus() {}
 
-    /** @param held a missing node if the cluster has no such HelmRelease */
-    static ReleaseStatus of(ReleaseSpec release, JsonNode wanted, JsonNode held) {
-        JsonNode status = held.path("status");
+    /**
+     * An object as it was committed, and as the cluster has it.
+     *
+     * @param held a missing node if the cluster has no such object
+     */
+    record Pair(JsonNode wanted, JsonNode held) {
+        /** Flux adds defaults, so only the label shows that something was taken out. */
+        boolean hasArrived() {
+            return OwnedObjects.contains(held.path("spec"), wanted.path("spec"))
+                    && OwnedObjects.contains(held.at("/metadata/labels"), wanted.at("/metadata/labels"));
+        }
+
+        /** The condition {@code Ready} if it is about the present spec. The status's own generation stays behind after some errors. */
+        JsonNode ready() {
+            JsonNode ready = condition(held.path("status"), "Ready");
+            return ready.path("observedGeneration").asLong(-1)
+                            == held.at("/metadata/generation").asLong()
+                    ? ready
+                    : MissingNode.getInstance();
+        }
+    }
+
+    static ReleaseStatus of(ReleaseSpec release, Pair source, Pair helmRelease) {
+        JsonNode status = helmRelease.held().path("status");
         String running = status.path("history")
                 .valueStream()
                 .filter(revision -> revision.path("status").asText().equals("deployed"))
@@ -20,16 +45,18 @@ final class FluxStatus {
                 .map(version -> isWanted(version, release) ? release.version() : withoutBuild(version))
                 .findFirst()
                 .orElse("");
-        boolean hasSpec = OwnedObjects.contains(held.path("spec"), wanted.path("spec"))
-                && Values.areSame(held.at("/spec/values"), wanted.at("/spec/values"));
-        if (!hasSpec
-                || status.path("observedGeneration").asLong(-1)
-                        != held.at("/metadata/generation").asLong()) {
+        JsonNode ready = helmRelease.ready();
+        if (source.hasArrived() && isFalse(source.ready())) {
+            return new ReleaseStatus(Health.FAILED, running, words(source.ready()));
+        }
+        if (!helmRelease.hasArrived() || ready.isMissingNode()) {
             return new ReleaseStatus(Health.PROGRESSING, running, "Flux has not applied the commit yet");
         }
-        JsonNode ready = condition(status, "Ready");
-        String words =
-                ready.path("reason").asText() + ": " + ready.path("message").asText();
+        var fetching =
+                new ReleaseStatus(Health.PROGRESSING, running, "Flux has not fetched " + release.version() + " yet");
+        if (!source.hasArrived() || !source.ready().path("status").asText().equals("True")) {
+            return fetching;
+        }
         if (ready.path("status").asText().equals("True") && running.equals(release.version())) {
             JsonNode drifted = condition(status, "Drifted");
             return drifted.path("status").asText().equals("True")
@@ -38,13 +65,26 @@ final class FluxStatus {
                     : new ReleaseStatus(Health.READY, running, "");
         }
         String reason = ready.path("reason").asText();
-        boolean isOfWanted = SOURCE_FAILURES.contains(reason)
-                || isWanted(status.path("lastAttemptedRevision").asText(), release);
-        if (ready.path("status").asText().equals("False") && isOfWanted && !reason.equals("DependencyNotReady")) {
-            return new ReleaseStatus(Health.FAILED, running, words);
+        if (WAITS.contains(reason)) {
+            // The HelmChart that Flux makes for an HTTP or Git chart passes its error on in the message.
+            boolean isError = !release.chart().isOci()
+                    && CHART_ERROR.matcher(ready.path("message").asText()).find();
+            return new ReleaseStatus(isError ? Health.FAILED : Health.PROGRESSING, running, words(ready));
         }
-        return new ReleaseStatus(
-                Health.PROGRESSING, running, isOfWanted ? words : "Flux has not fetched " + release.version() + " yet");
+        if (!reason.equals("ValuesError")
+                && !isWanted(status.path("lastAttemptedRevision").asText(), release)) {
+            return fetching;
+        }
+        return new ReleaseStatus(isFalse(ready) ? Health.FAILED : Health.PROGRESSING, running, words(ready));
+    }
+
+    private static boolean isFalse(JsonNode condition) {
+        return condition.path("status").asText().equals("False");
+    }
+
+    private static String words(JsonNode condition) {
+        return condition.path("reason").asText() + ": "
+                + condition.path("message").asText();
     }
 
     /** Flux appends the digest of an OCI chart as build metadata. */

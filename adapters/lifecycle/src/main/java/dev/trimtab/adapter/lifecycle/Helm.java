@@ -1,9 +1,14 @@
 package dev.trimtab.adapter.lifecycle;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeConnection;
+import dev.trimtab.adapter.kubernetes.KubeKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +18,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Helm 3 or 4 for all clusters of a target. A chart is fetched once, so that a wave does not overload its registry. Thread-safe. */
 final class Helm {
@@ -27,8 +35,12 @@ final class Helm {
     /** How long all clusters are given the error of one pull. */
     private static final Duration PULL_PAUSE = Duration.ofSeconds(5);
 
+    private static final KubeKind CRD =
+            new KubeKind("apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions", false);
+
     private final Shared shared;
     private final Semaphore processes;
+    private final HelmRuns runs;
     private final Map<String, Pull> pulls = new ConcurrentHashMap<>();
     private volatile @Nullable String version;
 
@@ -41,11 +53,25 @@ final class Helm {
     Helm(Shared shared) {
         this.shared = shared;
         this.processes = new Semaphore(shared.settings().helmProcesses(), true);
+        this.runs = new HelmRuns(shared.cacheFolder().resolve("helm-runs"));
         HelmProcess.deleteLeftovers(shared.cacheFolder().resolve("helm"));
     }
 
-    /** Installs or upgrades a release; does not wait for its workloads. */
-    void upgrade(KubeConnection cluster, ReleaseSpec release, Map<String, String> labels) throws BackendException {
+    /** See {@link HelmRuns#isDead}. */
+    boolean isDead(Owner owner, String id, JsonNode secret) {
+        return runs.isDead(owner.name(id), secret);
+    }
+
+    /**
+     * Installs or upgrades a release; waits for its hooks, and not for its workloads.
+     *
+     * @param found the revisions that it has
+     */
+    void upgrade(KubeConnection cluster, Owner owner, ReleaseSpec release, HelmSecrets found) throws BackendException {
+        String run = HelmRuns.newName(found.lastNumber() + 1);
+        Map<String, String> labels = new TreeMap<>(owner.labels());
+        labels.put(Owner.DIGEST, release.digest());
+        labels.put(HelmRuns.LABEL, run);
         List<String> arguments = new ArrayList<>(List.of(
                 "upgrade",
                 release.name(),
@@ -57,10 +83,55 @@ final class Helm {
                 "--history-max=10"));
         labels.forEach((key, value) -> arguments.add("--labels=" + key + "=" + value));
         if (!version().startsWith("v3")) {
-            arguments.add(
-                    "--force-conflicts"); // Helm 4 applies on the server, where others may have taken over a field
+            // A release keeps the way in which it is applied: some charts pass only on the client, as Helm 3 applies
+            // them.
+            // On the server, others may have taken over a field.
+            boolean isServerSide =
+                    found.isEmpty() || HelmRevision.read(found.all().getLast()).isServerSide();
+            arguments.addAll(
+                    isServerSide ? List.of("--server-side=true", "--force-conflicts") : List.of("--server-side=false"));
         }
-        run(cluster, release.namespace(), arguments, release.values().all().toString(), shared.fence());
+        if (release.chart().upgradesCrds()) {
+            applyCrds(cluster, release);
+        }
+        String name = owner.name(release.id());
+        run(
+                cluster,
+                release.namespace(),
+                arguments,
+                release.values().all().toString(),
+                shared.fence(),
+                process -> runs.started(name, run, process));
+        runs.succeeded(name);
+    }
+
+    private void applyCrds(KubeConnection cluster, ReleaseSpec release) throws BackendException {
+        String printed;
+        List<String> arguments = List.of("show", "crds", chart(release).toString());
+        processes.acquireUninterruptibly();
+        try (HelmProcess helm = process()) {
+            printed = helm.run(arguments, "", PULL_TIMEOUT);
+        } finally {
+            processes.release();
+        }
+        try (var client = new KubeClient(cluster)) {
+            for (ObjectNode crd : crds(printed)) {
+                shared.fence().check();
+                client.apply(CRD, crd);
+            }
+        }
+    }
+
+    /** Helm prints the files one after the other, and older versions put nothing between them. */
+    private static List<ObjectNode> crds(String printed) throws BackendRefusedException {
+        try {
+            return Manifests.read(printed, false).stream()
+                    .filter(object -> object.path("kind").asText().equals(CRD.kind()))
+                    .toList();
+        } catch (YamlEngineException | IllegalArgumentException e) {
+            throw new BackendRefusedException(
+                    "the chart's CRDs cannot be read; each file in crds has to begin with '---': " + e.getMessage());
+        }
     }
 
     /** @param fence is asked when it is Helm's turn, which can be minutes later */
@@ -70,10 +141,17 @@ final class Helm {
                 ReleaseSpec.namespace(id),
                 List.of("uninstall", ReleaseSpec.name(id), "--ignore-not-found"),
                 "",
-                fence);
+                fence,
+                _ -> {});
     }
 
-    private void run(KubeConnection cluster, String namespace, List<String> command, String input, Fence fence)
+    private void run(
+            KubeConnection cluster,
+            String namespace,
+            List<String> command,
+            String input,
+            Fence fence,
+            Consumer<ProcessHandle> onStart)
             throws BackendException {
         processes.acquireUninterruptibly();
         try (HelmProcess helm = process()) {
@@ -82,7 +160,7 @@ final class Helm {
             arguments.add("--timeout=" + TIMEOUT.toSeconds() + "s");
             arguments.add("--kubeconfig=" + helm.write("kubeconfig", cluster.toKubeconfig()));
             fence.check();
-            helm.run(arguments, input, TIMEOUT.multipliedBy(2));
+            helm.run(arguments, input, TIMEOUT.multipliedBy(2), onStart);
         } finally {
             processes.release();
         }

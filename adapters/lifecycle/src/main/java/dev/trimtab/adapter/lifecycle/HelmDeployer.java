@@ -11,21 +11,17 @@ import dev.trimtab.adapter.kubernetes.KubeSession;
 import dev.trimtab.connections.Backoff;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deploys to one cluster with Helm. It reads releases through the API server, and runs Helm only to change them. */
+/** Deploys to one cluster with Helm. It reads releases through the API server, and runs Helm only to change them: for one release at a time, in their order, and in the background. */
 final class HelmDeployer implements Deployer {
     private static final Logger log = LoggerFactory.getLogger(HelmDeployer.class);
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
@@ -38,10 +34,24 @@ final class HelmDeployer implements Deployer {
     /** What was seen installed. Every later difference is drift, also a rollback to a revision of ours. */
     private final Set<ReleaseSpec> confirmed = new HashSet<>();
 
+    /** What Helm has installed, and what has not been read since. */
+    private final Set<ReleaseSpec> upgraded = new HashSet<>();
+
+    private final Map<String, Failure> failedUninstalls = new HashMap<>();
+    private @Nullable HelmJob job;
     private List<String> leftBehind = List.of();
 
     /** A failed upgrade. Each one adds a revision to the release, so it is retried with backoff. */
-    private record Failure(BackendException cause, int count, Instant retryAt) {}
+    private record Failure(BackendException cause, int count, Instant retryAt) {
+        static Failure after(@Nullable Failure last, BackendException cause) {
+            int count = last == null ? 1 : last.count() + 1;
+            return new Failure(cause, count, Instant.now().plus(RETRIES.after(count)));
+        }
+
+        boolean isDue() {
+            return !Instant.now().isBefore(retryAt);
+        }
+    }
 
     HelmDeployer(String cluster, Helm helm, Shared shared) {
         this.owner = shared.owner(cluster);
@@ -54,6 +64,7 @@ final class HelmDeployer implements Deployer {
     public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
         KubeClient client = session.client(destination.apiServer(), destination.credentials());
         ReleaseLedger.At ledger = shared.ledger().at(owner.cluster(), destination);
+        collectJob(); // before anything is read, so that what is read has the job's result
         Set<String> labelled = HelmSecrets.labelled(client, owner);
         BackendException problem = null;
         for (String id : Sets.union(ledger.due(), ledger.toRelease())) {
@@ -68,6 +79,8 @@ final class HelmDeployer implements Deployer {
                 .toList();
         failures.keySet().retainAll(releases);
         confirmed.retainAll(releases);
+        upgraded.retainAll(releases);
+        failedUninstalls.keySet().retainAll(ledger.due());
         Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
         for (ReleaseSpec release : releases) {
             statuses.put(release, converge(client, ledger, release, labelled.contains(release.id())));
@@ -75,18 +88,51 @@ final class HelmDeployer implements Deployer {
         return new Observation(Observation.Connection.ONLINE, Instant.now(), problem, Map.copyOf(statuses));
     }
 
+    private void collectJob() {
+        HelmJob ended = job;
+        if (ended == null || !ended.isDone()) {
+            return;
+        }
+        job = null;
+        ReleaseSpec release = ended.release().orElse(null);
+        BackendException cause = ended.failure().orElse(null);
+        if (release == null) {
+            failedUninstalls.compute(ended.id(), (_, last) -> cause == null ? null : Failure.after(last, cause));
+        } else if (cause == null) {
+            upgraded.add(release);
+        } else {
+            failures.compute(release, (_, last) -> Failure.after(last, cause));
+        }
+    }
+
+    private void start(String id, @Nullable ReleaseSpec release, HelmJob.Work work) {
+        job = new HelmJob(id, release, work, () -> shared.wake().accept(owner.cluster())).start();
+    }
+
+    private boolean isBusyWith(String id) {
+        return job != null && job.id().equals(id);
+    }
+
     /** @param labelled loses the id; a release whose labels somebody has taken off is theirs, and stays */
     private void remove(KubeClient client, ReleaseLedger.At ledger, String id, Set<String> labelled)
             throws BackendException {
+        if (isBusyWith(id) || (labelled.contains(id) && !ledger.toRelease().contains(id))) {
+            Failure last = failedUninstalls.get(id);
+            if (job == null && (last == null || last.isDue())) {
+                start(
+                        id,
+                        null,
+                        () -> helm.uninstall(client.connection(), id, () -> {
+                            shared.fence().check();
+                            if (!ledger.due().contains(id)) {
+                                throw new BackendUnavailableException("the configuration has changed");
+                            }
+                        }));
+            }
+            throw last != null ? last.cause() : new BackendUnavailableException(String.valueOf(job));
+        }
         if (ledger.toRelease().contains(id)) {
             label(client, HelmSecrets.read(client, id), false);
-        } else if (labelled.contains(id)) {
-            helm.uninstall(client.connection(), id, () -> {
-                shared.fence().check();
-                if (!ledger.due().contains(id)) {
-                    throw new BackendUnavailableException("the configuration has changed");
-                }
-            });
         }
         labelled.remove(id);
         ledger.removed(Set.of(id));
@@ -99,6 +145,11 @@ final class HelmDeployer implements Deployer {
         labels.put(Owner.DIGEST, null);
         for (ObjectNode secret : release.all()) {
             if (isOurs || owner.owns(secret)) {
+                secret.at("/metadata/labels")
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .filter(key -> key.equals(HelmRuns.LABEL) || key.startsWith(Workload.REWRITE_LABEL))
+                        .forEach(key -> labels.put(key, null));
                 shared.fence().check();
                 client.label(
                         KubeKind.SECRET,
@@ -135,6 +186,11 @@ final class HelmDeployer implements Deployer {
         shared.foreign().remove(key);
         if (!isLabelled) {
             label(client, found, true);
+            if (!found.isEmpty()) {
+                ObjectNode last = found.all().getLast();
+                last.withObject("/metadata/labels").remove(Owner.DIGEST);
+                new HelmWorkloads(client, last, HelmRevision.read(last)).acceptImages(shared.fence());
+            }
         }
     }
 
@@ -143,21 +199,33 @@ final class HelmDeployer implements Deployer {
         String running = "";
         try {
             HelmSecrets secrets = HelmSecrets.read(client, release.id());
-            List<ObjectNode> revisions = secrets.all();
-            running = secrets.runningVersion();
+            running = release.spelled(secrets.runningVersion());
+            if (isBusyWith(release.id())) {
+                return waiting(release, running);
+            }
             claim(client, ledger, release, secrets, isLabelled);
-            Optional<ReleaseStatus> found = inspect(client, release, revisions, running);
+            Optional<ReleaseStatus> found = inspect(client, release, secrets.all(), running);
+            if (upgraded.remove(release)) {
+                return afterUpgrade(release, found);
+            }
             if (found.isPresent()
                     && (found.get().health() != Health.DRIFTED
                             || !shared.settings().repairsDrift())) {
+                if (found.get().isInstalled()) {
+                    failures.remove(release);
+                }
                 return found.get();
             }
-            found.ifPresent(_ -> log.atWarn()
-                    .addKeyValue("cluster", owner.cluster())
-                    .addKeyValue("release", release.id())
-                    .log("drift found, repairing it"));
-            // What Helm has just set says nothing of the load; a latching policy sees that the count was lost.
-            return upgrade(client, release).withReplicas(null);
+            Failure last = failures.get(release);
+            if (job == null && (last == null || last.isDue())) {
+                found.ifPresent(_ -> log.atWarn()
+                        .addKeyValue("cluster", owner.cluster())
+                        .addKeyValue("release", release.id())
+                        .log("drift found, repairing it"));
+                HelmSecrets left = HelmSecrets.read(client, release.id()); // without the revision of a killed run
+                start(release.id(), release, () -> helm.upgrade(client.connection(), owner, release, left));
+            }
+            return waiting(release, running);
         } catch (BackendException e) {
             if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
                 throw silent;
@@ -177,7 +245,8 @@ final class HelmDeployer implements Deployer {
         ObjectNode secret = revisions.getLast();
         HelmRevision last = HelmRevision.read(secret);
         if (last.status().startsWith("pending")) {
-            if (Instant.now().isBefore(last.created().plus(Helm.TIMEOUT.multipliedBy(2)))) {
+            if (Instant.now().isBefore(last.created().plus(Helm.TIMEOUT.multipliedBy(2)))
+                    && !helm.isDead(owner, release.id(), secret)) {
                 return Optional.of(new ReleaseStatus(
                         Health.PROGRESSING, running, "another run of Helm has the release in " + last.status()));
             }
@@ -196,49 +265,46 @@ final class HelmDeployer implements Deployer {
             boolean isForeign = confirmed.contains(release)
                     || (HelmSecrets.label(secret, Owner.DIGEST).equals(release.digest())
                             && !last.differsOnlyInSecrets(release));
-            String change = last.version().equals(release.version()) ? "its values" : "it to " + last.version();
+            String change = release.hasVersion(last.version()) ? "its values" : "it to " + last.version();
             return isForeign
-                    ? Optional.of(
-                            new ReleaseStatus(Health.DRIFTED, last.version(), "somebody else has changed " + change))
+                    ? Optional.of(new ReleaseStatus(Health.DRIFTED, running, "somebody else has changed " + change))
                     : Optional.empty();
         }
-        confirmed.add(release);
-        List<ReleaseStatus> statuses = new ArrayList<>(List.of(new ReleaseStatus(Health.READY, last.version(), "")));
-        for (Workload workload : last.workloads()) {
-            statuses.add(workload.status(client, last.version()));
+        String digest = HelmSecrets.label(secret, Owner.DIGEST);
+        if (!digest.isEmpty() && !digest.equals(release.digest()) && !confirmed.contains(release)) {
+            return Optional.empty(); // what the values do not show has changed: an empty map, or the choice about CRDs
         }
-        List<Integer> replicas = statuses.stream()
-                .map(ReleaseStatus::replicas)
-                .filter(Objects::nonNull)
-                .toList();
-        return statuses.stream()
-                .map(status -> status.withReplicas(replicas.size() == 1 ? replicas.getFirst() : null))
-                .max(Comparator.comparing((ReleaseStatus status) -> status.health() == Health.DRIFTED)
-                        .thenComparing(ReleaseStatus::health));
+        confirmed.add(release);
+        var workloads = new HelmWorkloads(client, secret, last);
+        if (upgraded.contains(release)) {
+            workloads.acceptImages(shared.fence());
+        }
+        return Optional.of(workloads.status(release.version()));
     }
 
-    private ReleaseStatus upgrade(KubeClient client, ReleaseSpec release) throws BackendException {
+    /** A release that has failed stays so while it is tried again. */
+    private ReleaseStatus waiting(ReleaseSpec release, String running) {
         Failure last = failures.get(release);
-        if (last != null && Instant.now().isBefore(last.retryAt())) {
-            throw last.cause();
+        return last != null
+                ? ReleaseStatus.after(last.cause(), running)
+                : new ReleaseStatus(Health.PROGRESSING, running, String.valueOf(job));
+    }
+
+    private ReleaseStatus afterUpgrade(ReleaseSpec release, Optional<ReleaseStatus> status) throws BackendException {
+        if (status.isEmpty() || status.get().health() == Health.DRIFTED) {
+            var cause = new BackendRefusedException("Helm succeeded, but the release is not as wanted"
+                    + status.map(found -> ": " + found.message()).orElse(""));
+            failures.compute(release, (_, last) -> Failure.after(last, cause));
+            throw cause;
         }
-        Map<String, String> labels = new TreeMap<>(owner.labels());
-        labels.put(Owner.DIGEST, release.digest());
-        try {
-            helm.upgrade(client.connection(), release, labels);
-            Optional<ReleaseStatus> status = inspect(
-                    client, release, HelmSecrets.read(client, release.id()).all(), release.version());
-            if (status.isEmpty() || status.get().health() == Health.DRIFTED) {
-                throw new BackendRefusedException("Helm succeeded, but the release is not as wanted"
-                        + status.map(found -> ": " + found.message()).orElse(""));
-            }
-            failures.remove(release);
-            return status.get();
-        } catch (BackendException e) {
-            int count = last == null ? 1 : last.count() + 1;
-            failures.put(release, new Failure(e, count, Instant.now().plus(RETRIES.after(count))));
-            throw e;
-        }
+        failures.remove(release);
+        // What Helm has just set says nothing of the load; a latching policy sees that the count was lost.
+        return status.get().withReplicas(null);
+    }
+
+    @Override
+    public boolean isBusy() {
+        return job != null;
     }
 
     @Override
@@ -248,6 +314,7 @@ final class HelmDeployer implements Deployer {
 
     @Override
     public void close() {
+        Optional.ofNullable(job).ifPresent(HelmJob::stop);
         session.close();
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ final class HelmProcess implements AutoCloseable {
     static final String REPOSITORY_CONFIG = "repositories.yaml";
 
     private static final Logger log = LoggerFactory.getLogger(HelmProcess.class);
-    private static final int OUTPUT_BYTES_MAX = 1 << 20;
+    private static final int OUTPUT_BYTES_MAX = 32 << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
@@ -100,8 +101,15 @@ final class HelmProcess implements AutoCloseable {
      * @throws BackendRefusedException with Helm's words if it fails, and if there is no Helm
      */
     String run(List<String> arguments, String input, Duration timeout) throws BackendException {
+        return run(arguments, input, timeout, _ -> {});
+    }
+
+    /** The same; {@code onStart} is called before Helm gets its input. */
+    String run(List<String> arguments, String input, Duration timeout, Consumer<ProcessHandle> onStart)
+            throws BackendException {
         Process process = start(arguments);
         try {
+            onStart.accept(process.toHandle());
             var output = new FutureTask<>(() -> exchange(process, input));
             Thread.startVirtualThread(output);
             String printed = output.get(timeout.toSeconds(), TimeUnit.SECONDS);

@@ -8,12 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -22,6 +19,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param status such as {@code deployed}, {@code failed} or {@code pending-upgrade}
  * @param description Helm's, with the cause of a failure
  * @param values those that were given, secrets included
+ * @param isServerSide whether Helm 4 applied it on the server
  */
 record HelmRevision(
         String status,
@@ -30,6 +28,7 @@ record HelmRevision(
         String chart,
         String version,
         JsonNode values,
+        boolean isServerSide,
         List<Workload> workloads) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int BYTES_MAX = 32 << 20;
@@ -47,8 +46,9 @@ record HelmRevision(
                     release.at("/info/description").asText(),
                     Instant.parse(secret.at("/metadata/creationTimestamp").asText()),
                     release.at("/chart/metadata/name").asText(),
-                    release.at("/chart/metadata/version").asText().replaceFirst("^v", ""),
+                    release.at("/chart/metadata/version").asText(),
                     release.path("config"),
+                    release.path("apply_method").asText().equals("ssa"),
                     workloads(
                             release.path("manifest").asText(),
                             release.path("namespace").asText()));
@@ -60,28 +60,24 @@ record HelmRevision(
     }
 
     private static List<Workload> workloads(String manifest, String namespace) {
-        var settings = LoadSettings.builder()
-                .setCodePointLimit(BYTES_MAX)
-                .setAllowDuplicateKeys(true)
-                .build();
-        List<Workload> workloads = new ArrayList<>();
-        for (Object document : new Load(settings).loadAllFromString(manifest)) {
-            Workload.of(JSON.valueToTree(document), namespace).ifPresent(workloads::add);
-        }
-        return List.copyOf(workloads);
+        return Manifests.read(manifest, true).stream()
+                .flatMap(object -> Workload.of(object, namespace).stream())
+                .toList();
     }
 
     boolean isOf(ReleaseSpec release) {
         return chart.equals(release.chart().name())
-                && version.equals(release.version())
-                && Values.areSame(values, release.values().all());
+                && release.hasVersion(version)
+                && Values.areSame(values, release.values().all())
+                && Values.haveSameNulls(values, release.values().all());
     }
 
     boolean differsOnlyInSecrets(ReleaseSpec release) {
-        return version.equals(release.version())
+        return release.hasVersion(version)
                 && Values.areSame(
                         release.values().putSecretsInto(values),
-                        release.values().all());
+                        release.values().all())
+                && Values.haveSameNulls(values, release.values().all());
     }
 
     /** Leaves out the values. */

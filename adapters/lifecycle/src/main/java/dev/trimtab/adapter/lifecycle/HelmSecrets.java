@@ -45,6 +45,11 @@ record HelmSecrets(List<ObjectNode> all) {
         return all.isEmpty();
     }
 
+    /** The number of the newest revision; 0 if there is none. */
+    int lastNumber() {
+        return isEmpty() ? 0 : all.getLast().at("/metadata/labels/version").asInt();
+    }
+
     /** The revision that runs, or the last one if none does. */
     HelmRevision inEffect() throws BackendRefusedException {
         return HelmRevision.read(deployed().orElseGet(all::getLast));

@@ -6,6 +6,7 @@ import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Inspector;
@@ -87,6 +88,16 @@ final class LifecycleBackend implements Backend {
     private ManagedTarget target(TargetId id) {
         return targets.computeIfAbsent(
                 id, _ -> new ManagedTarget(id, context, settings, () -> onStateChange.accept(id)));
+    }
+
+    @Override
+    public boolean reportsDeliveries() {
+        return true;
+    }
+
+    @Override
+    public List<Delivery> deliveries(TargetId target) {
+        return target(target).deliveries();
     }
 
     /** A Config Repo gets one commit for each transaction. */

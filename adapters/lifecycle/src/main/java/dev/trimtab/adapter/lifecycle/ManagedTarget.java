@@ -7,6 +7,7 @@ import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +50,7 @@ final class ManagedTarget implements ClusterWorker.Host {
     private @Nullable Planner planner;
     private volatile JsonNode accepted = MissingNode.getInstance();
     private List<Remark> groupRemarks = List.of();
+    private List<Remark> catalogRemarks = List.of();
 
     /** A cluster's entry, and the plan that was made from it. */
     private record Planned(JsonNode entry, ClusterPlan plan) {}
@@ -55,6 +58,7 @@ final class ManagedTarget implements ClusterWorker.Host {
     ManagedTarget(TargetId id, AdapterContext context, LifecycleSettings settings, Runnable onStateChange) {
         this.state = new TargetState(id, onStateChange);
         this.stored = new TargetStorage(context.storage(), id);
+        var ledger = new ReleaseLedger(stored);
         this.shared = new Shared(
                 id,
                 context.access(id),
@@ -63,7 +67,8 @@ final class ManagedTarget implements ClusterWorker.Host {
                 state,
                 this::wake,
                 stored,
-                new ReleaseLedger(stored),
+                ledger,
+                new ChangeTracker(stored, ledger, settings.forgotten()),
                 context.fence(),
                 ConcurrentHashMap.newKeySet());
         this.deployers = new Deployers(shared);
@@ -74,22 +79,40 @@ final class ManagedTarget implements ClusterWorker.Host {
     }
 
     synchronized void apply(JsonNode configuration, ChangeInfo change) throws BackendException {
-        if (planner == null) {
-            places.putAll(stored.places());
-        }
+        Map<String, LastSeen> seen = planner == null ? load() : Map.of();
         Planner before = planner;
         Planner now = before != null && before.fits(configuration) ? before : new Planner(configuration);
         Set<String> removed = new HashSet<>(before == null ? places.keySet() : planned.keySet());
         Map<String, Planned> changed = replan(configuration, now, removed);
         Set<String> removing = shared.ledger().update(plans(changed, removed), now, places, change);
         recordPlaces(changed);
+        shared.changes()
+                .accepted(
+                        change.revision(),
+                        plans(changed, removed),
+                        name -> planned.containsKey(name)
+                                ? planned.get(name).plan().fingerprints()
+                                : seen.getOrDefault(name, LastSeen.NEVER).wanted());
+        catalogRemarks = now.equals(before) ? catalogRemarks : now.remarks();
         planner = now;
         accepted = configuration;
         Map<String, Optional<ClusterPlan>> news = takeOver(changed, removed);
         deployers.prepare(news, places, change.transaction());
         updateGroups(before, now);
-        news.forEach((name, plan) -> worker(name).assign(plan.orElse(null)));
+        news.forEach((name, plan) ->
+                worker(name, seen.getOrDefault(name, LastSeen.NEVER)).assign(plan.orElse(null)));
         Sets.union(news.keySet(), removing).forEach(this::wake);
+    }
+
+    /** Reads what the last run has left; answers with what it has seen of each cluster. */
+    private Map<String, LastSeen> load() throws BackendUnavailableException {
+        places.putAll(stored.places());
+        shared.changes().load();
+        return stored.lastSeen();
+    }
+
+    List<Delivery> deliveries() {
+        return shared.changes().deliveries();
     }
 
     private static Map<String, Optional<ClusterPlan>> plans(Map<String, Planned> changed, Set<String> removed) {
@@ -144,17 +167,34 @@ final class ManagedTarget implements ClusterWorker.Host {
         Map<String, ClusterPlan> plans = new TreeMap<>();
         changes.forEach(change -> plans.compute(change.cluster(), (_, _) -> change.after()));
         Map<List<String>, String> running = new RunningReleases(shared).previews(plans);
-        return changes.stream()
-                .map(change -> new Preview(
-                        "cluster:" + change.cluster(),
-                        PlanDifference.of(
-                                change.before(),
-                                change.after(),
-                                id -> uninstalled.contains(List.of(change.cluster(), id)),
-                                id -> Optional.ofNullable(running.get(List.of(change.cluster(), id)))),
-                        false))
+        return Stream.concat(
+                        roundings(configuration, changes),
+                        changes.stream()
+                                .map(change -> new Preview(
+                                        "cluster:" + change.cluster(),
+                                        PlanDifference.of(
+                                                change.before(),
+                                                change.after(),
+                                                id -> uninstalled.contains(List.of(change.cluster(), id)),
+                                                id -> Optional.ofNullable(running.get(List.of(change.cluster(), id)))),
+                                        false)))
                 .filter(preview -> !preview.text().isEmpty())
                 .toList();
+    }
+
+    /** Warns of the numbers that a change brings, and that Helm would round. */
+    private Stream<Preview> roundings(JsonNode configuration, List<Change> changes) {
+        Set<Remark> known = Set.copyOf(remarks());
+        String text = Stream.concat(
+                        new Planner(configuration).remarks().stream(),
+                        changes.stream()
+                                .map(Change::after)
+                                .filter(Objects::nonNull)
+                                .flatMap(plan -> plan.remarks().stream()))
+                .filter(remark -> remark.status() == Remark.Status.DIFFERS && !known.contains(remark))
+                .map(remark -> remark.path() + ": " + remark.enforced() + ". " + remark.reason())
+                .collect(Collectors.joining("\n"));
+        return Stream.of(new Preview("helm", text, false));
     }
 
     private synchronized List<Change> changes(JsonNode configuration) {
@@ -247,6 +287,7 @@ final class ManagedTarget implements ClusterWorker.Host {
 
     synchronized List<Remark> remarks() {
         List<Remark> remarks = new ArrayList<>(groupRemarks);
+        remarks.addAll(catalogRemarks);
         planned.values().forEach(cluster -> remarks.addAll(cluster.plan().remarks()));
         if (planner != null && !planner.entries("rollout-policy").isEmpty()) {
             remarks.add(new Remark(Path.ROOT.child("rollout-policy"), Remark.Status.NOT_NEEDED, "Rollouts read it."));
@@ -254,8 +295,8 @@ final class ManagedTarget implements ClusterWorker.Host {
         return remarks;
     }
 
-    private ClusterWorker worker(String name) {
-        return workers.computeIfAbsent(name, _ -> new ClusterWorker(name, this, shared));
+    private ClusterWorker worker(String name, LastSeen last) {
+        return workers.computeIfAbsent(name, _ -> new ClusterWorker(name, this, shared, last));
     }
 
     private void wake(String cluster) {
@@ -284,11 +325,15 @@ final class ManagedTarget implements ClusterWorker.Host {
         List<Destination> rest = places.getOrDefault(cluster, List.of()).stream()
                 .filter(other -> !other.equals(place))
                 .toList();
+        if (rest.isEmpty()) {
+            stored.writeLastSeen(cluster, null);
+        }
         stored.writePlaces(Map.of(cluster, rest));
         shared.ledger().leave(cluster, place.place(), rest.isEmpty());
         places.compute(cluster, (_, _) -> rest.isEmpty() ? null : rest);
         deployers.left(cluster, place);
         if (rest.isEmpty()) {
+            shared.changes().observed(cluster, null, Observation.NONE);
             Objects.requireNonNull(workers.remove(cluster)).loop().stop();
             state.removeSystem("cluster", cluster);
             notifyAll();

@@ -27,6 +27,11 @@ record Observation(
         UNKNOWN
     }
 
+    /** Whether a release is committed for a cluster whose status cannot be read, so that nothing more will be known. */
+    boolean isHandedOn(ReleaseStatus status) {
+        return connection == Connection.UNKNOWN && status.equals(ReleaseStatus.UNREADABLE);
+    }
+
     /** The cluster could not be read. */
     static Observation failed(BackendException failure) {
         return new Observation(

@@ -25,8 +25,8 @@ final class OwnedObjects {
     private final Fence fence;
     private final Map<String, ObjectNode> unclaimed = new HashMap<>();
 
-    /** An object as the server holds it, and whether somebody else's change is in it. */
-    record Held(ObjectNode object, boolean isDrifted) {}
+    /** An object as the server holds it, and whether somebody else's change is in it, or it has just been written. */
+    record Held(ObjectNode object, boolean isDrifted, boolean isNew) {}
 
     OwnedObjects(KubeClient client, KubeKind kind, String namespace, String selector, boolean repairsDrift, Fence fence)
             throws BackendException {
@@ -49,10 +49,10 @@ final class OwnedObjects {
         if (held != null
                 && held.at("/metadata/labels").path(Owner.DIGEST).asText().equals(digest)) {
             if (CONTENT.stream().allMatch(member -> contains(held.path(member), wanted.path(member)))) {
-                return new Held(held, false);
+                return new Held(held, false, false);
             }
             if (!repairsDrift) {
-                return new Held(held, true);
+                return new Held(held, true, false);
             }
             log.atWarn()
                     .addKeyValue("kind", kind.kind())
@@ -60,7 +60,7 @@ final class OwnedObjects {
                     .log("drift found, repairing it");
         }
         fence.check();
-        return new Held(client.apply(kind, wanted), false);
+        return new Held(client.apply(kind, wanted), false, true);
     }
 
     /** The server adds defaults. */

@@ -59,6 +59,16 @@ final class Planner {
         return fits(other.configuration);
     }
 
+    /** What is not in effect of everything but the clusters. */
+    List<Remark> remarks() {
+        return LISTS.stream()
+                .flatMap(list -> configuration
+                        .path(MODULE + list)
+                        .valueStream()
+                        .flatMap(entry -> RoundedNumbers.in(Path.ROOT.child(list), entry)))
+                .toList();
+    }
+
     /** Empty if there is no such deployment. */
     Optional<RemovalPolicy> policy(String deployment) {
         return Optional.ofNullable(deployments.get(deployment)).map(RemovalPolicy::of);
@@ -143,7 +153,8 @@ final class Planner {
     private static List<Remark> remarks(
             JsonNode cluster, Destination destination, List<ClusterPlan.Deployment> deployments) {
         Path path = path("cluster", cluster.path("name").asText());
-        List<Remark> remarks = new ArrayList<>();
+        List<Remark> remarks = new ArrayList<>(
+                RoundedNumbers.in(Path.ROOT.child("cluster"), cluster).toList());
         for (JsonNode own : cluster.path("deployment")) {
             String name = own.path("name").asText();
             if (deployments.stream().noneMatch(deployment -> deployment.name().equals(name))) {

@@ -83,7 +83,7 @@ final class ReleaseImport {
                 leaveOut(name, "other-chart", ReleaseSpec.title(release.id()) + " runs the chart " + runs.chart());
                 return;
             }
-            chartVersions.put(release.name(), runs == null ? release.version() : runs.version());
+            chartVersions.put(release.name(), ReleaseSpec.plain(runs == null ? release.version() : runs.version()));
         }
         Optional<String> version = bundleVersion(deployment, chartVersions);
         if (version.isEmpty()) {
@@ -116,8 +116,8 @@ final class ReleaseImport {
                 .filter(version -> version.path("release").size() == chartVersions.size()
                         && version.path("release")
                                 .valueStream()
-                                .allMatch(release -> release.path("chart-version")
-                                        .asText()
+                                .allMatch(release -> ReleaseSpec.plain(
+                                                release.path("chart-version").asText())
                                         .equals(chartVersions.get(
                                                 release.path("name").asText()))))
                 .map(version -> version.path("version").asText())

@@ -134,6 +134,13 @@ final class ReleaseLedger {
                 .toList();
     }
 
+    /** The releases of a cluster that have yet to be uninstalled. */
+    List<Entry> uninstalls(String cluster) {
+        return of(cluster).releases().stream()
+                .filter(entry -> entry.fate() == Fate.UNINSTALL)
+                .toList();
+    }
+
     /** A place has been cleared or given up. A cluster that has no place left is forgotten. */
     synchronized void leave(String cluster, String place, boolean isLast) throws BackendUnavailableException {
         List<Entry> rest = of(cluster).releases().stream()

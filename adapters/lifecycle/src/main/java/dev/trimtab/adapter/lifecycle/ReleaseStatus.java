@@ -16,6 +16,9 @@ record ReleaseStatus(
         String runningVersion,
         String message,
         @Nullable Integer replicas) {
+    static final ReleaseStatus UNREADABLE = new ReleaseStatus(
+            Health.UNKNOWN, "", "committed; without credentials, the cluster's status cannot be read");
+
     ReleaseStatus(Health health, String runningVersion, String message) {
         this(health, runningVersion, message, null);
     }

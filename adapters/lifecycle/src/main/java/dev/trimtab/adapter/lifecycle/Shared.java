@@ -23,6 +23,7 @@ record Shared(
         Consumer<String> wake,
         TargetStorage storage,
         ReleaseLedger ledger,
+        ChangeTracker changes,
         Fence fence,
         Set<List<String>> foreign) {
     Owner owner(String cluster) {

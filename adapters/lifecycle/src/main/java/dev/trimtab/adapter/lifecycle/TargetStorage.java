@@ -6,6 +6,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ final class TargetStorage {
     private static final String PLACES = "cluster/";
     private static final String LEDGERS = "releases/";
     private static final String GROUPS = "groups/";
+    private static final String SEEN = "seen/";
+    private static final String CHANGES = "changes/";
 
     private final Storage storage;
     private final String prefix;
@@ -56,6 +59,27 @@ final class TargetStorage {
     /** Null deletes the cluster's entry. */
     void writeLedgers(Map<String, @Nullable ClusterLedger> changes) throws BackendUnavailableException {
         write(LEDGERS, changes);
+    }
+
+    /** By cluster. */
+    Map<String, LastSeen> lastSeen() throws BackendUnavailableException {
+        return read(SEEN, new TypeReference<>() {});
+    }
+
+    /** Null deletes the cluster's entry. */
+    void writeLastSeen(String cluster, @Nullable LastSeen seen) throws BackendUnavailableException {
+        write(SEEN, Collections.singletonMap(cluster, seen));
+    }
+
+    Collection<OpenChange.Stored> changes() throws BackendUnavailableException {
+        return read(CHANGES, new TypeReference<OpenChange.Stored>() {}).values();
+    }
+
+    /** By revision; null deletes its entry. */
+    void writeChanges(Map<Long, OpenChange.@Nullable Stored> changes) throws BackendUnavailableException {
+        Map<String, OpenChange.@Nullable Stored> entries = new HashMap<>();
+        changes.forEach((revision, change) -> entries.put(revision.toString(), change));
+        write(CHANGES, entries);
     }
 
     /** The names of the adapter's ClusterGroups at a place; none after a restore. */

@@ -6,11 +6,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.common.collect.Maps;
+import dev.trimtab.plugin.lifecycle.ValuesYaml;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -23,20 +29,34 @@ final class Values {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern KEY = Pattern.compile("(?:[^.\\\\]|\\\\.)++");
 
+    /** Many clusters share a file, and it may have a megabyte. The keys are nodes of the configuration. */
+    private static final LoadingCache<JsonNode, ObjectNode> FILES = CacheBuilder.newBuilder()
+            .weakKeys()
+            .softValues()
+            .build(CacheLoader.from(file -> ValuesYaml.read(file.asText())));
+
     /** A secret value is a POJO node with its text. */
     private final ObjectNode merged = JSON.createObjectNode();
 
     private Values() {}
 
-    /** @param layers lists {@code value} of the model; later ones win, and within one the longer path does */
+    /** @param layers texts {@code values-yaml} and lists {@code value} of the model; later ones win, and within one the longer path does */
     static Values of(List<JsonNode> layers) {
         var values = new Values();
         for (JsonNode layer : layers) {
+            if (layer.isTextual()) {
+                ValuesYaml.merge(values.merged, file(layer));
+            }
             layer.valueStream()
                     .sorted(Comparator.comparing(value -> value.path("path").asText()))
                     .forEach(values::set);
         }
         return values;
+    }
+
+    /** The content of a leaf {@code values-yaml}; not to be changed. */
+    static JsonNode file(JsonNode leaf) {
+        return FILES.getUnchecked(leaf);
     }
 
     private static List<String> keys(String path) {
@@ -52,7 +72,7 @@ final class Values {
         for (String key : keys.reversed()) {
             content = JSON.createObjectNode().set(key, content);
         }
-        merge(merged, content);
+        ValuesYaml.merge(merged, content);
     }
 
     private static JsonNode content(JsonNode value) {
@@ -65,16 +85,6 @@ final class Values {
             throw new IllegalArgumentException(
                     "the value '" + value.path("path").asText() + "' is not JSON", e);
         }
-    }
-
-    private static void merge(ObjectNode into, JsonNode from) {
-        from.properties().forEach(member -> {
-            if (member.getValue().isObject() && into.get(member.getKey()) instanceof ObjectNode present) {
-                merge(present, member.getValue());
-            } else {
-                into.set(member.getKey(), member.getValue());
-            }
-        });
     }
 
     ObjectNode all() {
@@ -116,7 +126,7 @@ final class Values {
     static SortedMap<String, JsonNode> leaves(JsonNode values) {
         SortedMap<String, JsonNode> leaves = new TreeMap<>();
         values.properties().forEach(member -> {
-            String key = member.getKey().replaceAll("[.\\\\]", "\\\\$0");
+            String key = member.getKey().replaceAll("[.\\\\\\[,=]", "\\\\$0");
             if (member.getValue().isObject()) {
                 leaves(member.getValue()).forEach((below, leaf) -> leaves.put(key + "." + below, leaf));
             } else {
@@ -137,7 +147,7 @@ final class Values {
     /** Other values, with these secrets in the place of theirs. */
     ObjectNode putSecretsInto(JsonNode other) {
         ObjectNode result = other instanceof ObjectNode object ? object.deepCopy() : JSON.createObjectNode();
-        merge(result, secrets());
+        ValuesYaml.merge(result, secrets());
         return result;
     }
 
@@ -157,7 +167,16 @@ final class Values {
         return selected;
     }
 
-    /** Equality as Helm and Kubernetes keep it: 1.0 is 1, and a member that is null may be dropped. */
+    /** Whether both remove the same defaults of a chart. */
+    static boolean haveSameNulls(JsonNode one, JsonNode other) {
+        return nulls(one).equals(nulls(other));
+    }
+
+    private static Set<String> nulls(JsonNode values) {
+        return Maps.filterValues(leaves(values), JsonNode::isNull).keySet();
+    }
+
+    /** Equality as Helm and Kubernetes keep it: 1.0 is 1. Members that are null do not count; see {@link #haveSameNulls}. */
     static boolean areSame(JsonNode one, JsonNode other) {
         if (one.isObject() || other.isObject()) {
             return (one.isObject() || isAbsent(one))

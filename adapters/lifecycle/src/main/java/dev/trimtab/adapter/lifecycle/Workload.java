@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kubernetes.KubeKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Deployment, StatefulSet or DaemonSet as a release's manifest has it.
@@ -15,6 +16,8 @@ import java.util.Set;
  * @param images of its containers
  */
 record Workload(KubeKind kind, String namespace, String name, List<String> images) {
+    static final String REWRITE_LABEL = "trimtab.dev/images-";
+
     private static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
     /** Empty for an object of another kind. */
@@ -37,24 +40,43 @@ record Workload(KubeKind kind, String namespace, String name, List<String> image
                 .toList();
     }
 
-    /** Reads it from the cluster. The number of replicas is no drift: an autoscaler may set it. */
-    ReleaseStatus status(KubeClient client, String version) throws BackendException {
+    Optional<ObjectNode> read(KubeClient client) throws BackendException {
+        return client.get(kind, namespace, name);
+    }
+
+    /** The label of Helm's Secret that has the {@link #rewrite} which the API server made at the install. */
+    String rewriteLabel() {
+        return REWRITE_LABEL
+                + Owner.digest(kind.kind() + " " + namespace + " " + name).substring(0, 16);
+    }
+
+    /** A digest of the manifest's images and of those in their place, as a webhook for a mirror puts them; empty if they are the same. */
+    String rewrite(JsonNode live) {
+        return images(live).containsAll(images) ? "" : Owner.digest(images + " " + images(live));
+    }
+
+    /**
+     * The number of replicas is no drift: an autoscaler may set it.
+     *
+     * @param live null if it is missing
+     * @param accepted the {@link #rewrite} of the install
+     */
+    ReleaseStatus status(@Nullable ObjectNode live, String accepted, String version) {
         String what = kind.kind() + " " + name;
-        ObjectNode live = client.get(kind, namespace, name).orElse(null);
-        if (live == null || !images(live).containsAll(images)) {
+        if (live == null || !(rewrite(live).isEmpty() || rewrite(live).equals(accepted))) {
             return new ReleaseStatus(
                     Health.DRIFTED,
                     version,
                     "somebody else has " + (live == null ? "deleted " : "changed the images of ") + what);
         }
-        return status(live, what, version)
+        return readiness(live, what, version)
                 .withReplicas(
                         kind.kind().equals("DaemonSet")
                                 ? null
                                 : live.at("/spec/replicas").asInt(1));
     }
 
-    private ReleaseStatus status(ObjectNode live, String what, String version) {
+    private ReleaseStatus readiness(ObjectNode live, String what, String version) {
         JsonNode status = live.path("status");
         if (status.path("observedGeneration").asLong()
                 < live.at("/metadata/generation").asLong()) {

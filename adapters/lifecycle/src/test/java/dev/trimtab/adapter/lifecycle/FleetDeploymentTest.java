@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The method {@code fleet} against simulated clusters, and what is common to all methods. */
 final class FleetDeploymentTest {
@@ -102,6 +104,92 @@ final class FleetDeploymentTest {
         adapter.expectOn("edge-01", "health=failed", "no chart version found", "running-version=1.0.0");
         adapter.expect("/cluster[name=stranger]/state", "Fleet has no cluster 'stranger'");
         adapter.expectOn("edge-02", "health=ready", "running-version=1.1.0");
+    }
+
+    @Test
+    void upgradeThatFailsForGoodIsFailedWithItsReason() {
+        clusters.fleet().breakChart("1.1.0");
+
+        adapter.pin("edge-01", "1.1.0");
+
+        adapter.expectOn("edge-01", "health=failed", "YAML parse error", "running-version=1.0.0");
+        adapter.expect(
+                "/cluster[name=edge-01]/state/deployment[name=hello]/release[name=hello]", "running-version=1.0.0");
+    }
+
+    @Test
+    void failureFromBeforeAChangeDoesNotCountForIt() {
+        clusters.fleet().removeFromRepositories("1.1.0");
+        adapter.pin("edge-01", "1.1.0");
+        adapter.expectOn("edge-01", "health=failed");
+        clusters.setDelay(Duration.ofHours(1));
+
+        adapter.pin("edge-01", "2.0.0");
+
+        adapter.expectOn("edge-01", "health=progressing", "from before the change");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "secret"})
+    void newValuesAreNotReadyBeforeFleetHasThem(String kind) {
+        String value = "/bundle[name=hello]/release[name=hello]/value[path=a]";
+        adapter.update(value, "{'" + kind + "':'one'}");
+        await().until(() -> helmOp("edge-01").at("/spec/helm").toString().contains("values"));
+        clusters.fleet().reconcileAll();
+        adapter.expectOn("edge-01", "health=ready");
+        clusters.setDelay(Duration.ofHours(1));
+
+        adapter.update(value, "{'" + kind + "':'two'}");
+
+        adapter.expectOn("edge-01", "health=progressing", "has not sent");
+        clusters.fleet().reconcileAll();
+        adapter.expectOn("edge-01", "health=ready");
+    }
+
+    @Test
+    void wrongRepositoryWithTheSameVersionFails() {
+        clusters.fleet().removeRepository("/typo");
+
+        adapter.update("/chart[name=hello]", "{'repository':'oci://" + SimulatedClusters.REGISTRY + "/typo'}");
+
+        adapter.expectOn("edge-01", "health=failed", "repository not found", "running-version=1.0.0");
+    }
+
+    @Test
+    void newTagIsNotReadyWhileFleetHasTheOldCommit() {
+        adapter.replace(
+                "/chart[name=hello]",
+                "{'source':{'repository':'https://git.example.org/hello.git','chart-path':'chart'},'version':[{'version':'1.0.0'},{'version':'1.1.0'},{'version':'2.0.0'}]}");
+        await().until(() -> manager.list(FleetStandIn.GIT_REPO, "", "").size() == 3);
+        adapter.expectOn("edge-01", "health=ready");
+        clusters.fleet().setFetching(true);
+
+        adapter.pin("edge-01", "1.1.0");
+
+        await().until(() -> manager.list(FleetStandIn.GIT_REPO, "", "").stream()
+                .anyMatch(repo -> repo.at("/status/observedGeneration").asInt() == 2));
+        clusters.fleet().setUnhealthy("edge-01", "1.0.0", true);
+        adapter.expectOn("edge-01", "health=progressing", "has not sent 1.1.0", "running-version=1.0.0");
+        clusters.fleet().setFetching(false);
+        adapter.expectOn("edge-01", "health=ready", "running-version=1.1.0");
+    }
+
+    @Test
+    void lastObservationOutlastsARestart() throws IOException {
+        await().until(() ->
+                context.storage().read("lifecycle/edge/seen/edge-01").toString().contains("1.0.0"));
+        String observed = adapter.leaves().get("/cluster[name=edge-01]/state/observed");
+        adapter.close();
+        clusters.server().close();
+
+        adapter = new RunningAdapter(context, folder);
+        adapter.replace("/", clusters.configuration(List.of("hello")));
+
+        adapter.expect(
+                "/cluster[name=edge-01]/state",
+                "connection=offline",
+                "observed=" + String.valueOf(observed).replace("\"", ""));
+        adapter.expectOn("edge-01", "health=unknown", "running-version=1.0.0");
     }
 
     @Test

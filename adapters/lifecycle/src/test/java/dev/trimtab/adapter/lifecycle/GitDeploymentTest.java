@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The method {@code git} with a local repository and a stand-in for Flux. The cluster {@code blind} has no credentials. */
 final class GitDeploymentTest {
@@ -90,6 +92,58 @@ final class GitDeploymentTest {
     }
 
     @Test
+    void failedUpgradeIsTriedAgain() {
+        flux.fail("1.1.0");
+        adapter.pin("harbour", "1.1.0");
+        awaitCommits(2);
+        flux.sync();
+        adapter.expectOn("harbour", "health=failed");
+
+        flux.mend("1.1.0");
+        flux.sync();
+
+        adapter.expectOn("harbour", "health=ready", "running-version=1.1.0");
+    }
+
+    @Test
+    void wrongRepositoryWithTheSameVersionFails() {
+        flux.removeSource("/typo");
+
+        adapter.update("/chart[name=hello]", "{'repository':'oci://registry.example.org/typo'}");
+
+        awaitCommits(2);
+        adapter.expectOn("harbour", "health=progressing", "has not fetched");
+        flux.sync();
+        adapter.expectOn("harbour", "health=failed", "failed to fetch: not found");
+    }
+
+    @Test
+    void errorBeforeHelmIsShownAlthoughTheGenerationStaysBehind() {
+        flux.removeSource("/typo");
+
+        adapter.update("/chart[name=hello]", "{'repository':'https://registry.example.org/typo'}");
+
+        awaitCommits(2);
+        flux.sync();
+        adapter.expectOn("harbour", "health=failed", "not found", "running-version=1.0.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+  login.password | {'secret':'hunter3'} | has not read the secret values
+  limits         | {'json':'null'}      | has not applied the commit
+  """)
+    void secretOrNullIsNotReadyBeforeFluxHasIt(String path, String value, String words) {
+        adapter.update("/bundle[name=hello]/release[name=web]/value[path=" + path + "]", value);
+
+        adapter.expectOn("harbour", "health=progressing", words);
+        await().untilAsserted(() -> {
+            flux.sync();
+            assertThat(adapter.get("/cluster[name=harbour]/state")).contains("\"ready\"");
+        });
+    }
+
+    @Test
     void refusedPushIsShownAndLosesNothing() throws IOException {
         Path lock = Files.createFile(repository.folder().resolve("refs/heads/main.lock"));
         adapter.pin("harbour", "1.1.0");
@@ -126,12 +180,14 @@ final class GitDeploymentTest {
     }
 
     @Test
-    void removedClustersLeaveNothingBehind() {
+    void removedClustersArePrunedAndLeaveOnlyTheirFolders() {
         adapter.replace("/", "{}");
 
         await().untilAsserted(
                         () -> assertThat(context.storage().read("lifecycle/")).isEmpty());
-        assertThat(repository.files()).isEmpty();
+        flux.sync();
+        assertThat(harbour.store().list(FluxStandIn.HELM_RELEASE, "", "")).isEmpty();
+        assertThat(repository.files().keySet()).allMatch(path -> path.endsWith("/trimtab/edge/README.md"));
         assertThat(repository.messages()).hasSize(2);
         assertThat(harbour.store().list(KubeKind.SECRET, "", "")).isEmpty();
         await().untilAsserted(() -> assertThat(adapter.leaves()).isEmpty());

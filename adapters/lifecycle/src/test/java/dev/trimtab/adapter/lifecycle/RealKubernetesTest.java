@@ -36,6 +36,8 @@ final class RealKubernetesTest {
     private static final KubeKind DEPLOYMENT = KubeKind.namespaced("apps/v1", "Deployment");
     private static final String SECRET = "{'path':'login.password','secret':'hunter2'},{'path':'replicas','json':'2'}";
 
+    private static final String NULL = ",{'path':'limits.cpu','json':'null'}";
+
     private static RealKubernetes kubernetes;
     private static ChartRegistry registry;
     private static Path packages;
@@ -234,7 +236,7 @@ final class RealKubernetesTest {
                     oci(),
                     "'repository':'https://charts.example.org','credentials':'charts'",
                     "'source':{'repository':'https://git.example.org/hello.git','chart-path':'chart'}")) {
-                adapter.replace("/", ExampleDeployment.hello(chart, SECRET, cluster));
+                adapter.replace("/", ExampleDeployment.hello(chart + ",'crds':'upgrade'", SECRET + NULL, cluster));
                 int expected = ++commits;
                 await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                     assertThat(repository.messages()).hasSize(expected);
@@ -258,7 +260,9 @@ final class RealKubernetesTest {
         try (var adapter = new RunningAdapter(context, folder)) {
             for (String configuration : List.of(
                     ExampleDeployment.hello(
-                            "'repository':'oci://registry.example.org/charts','credentials':'charts'", SECRET, cluster),
+                            "'repository':'oci://registry.example.org/charts','credentials':'charts'",
+                            SECRET + NULL,
+                            cluster),
                     ExampleDeployment.hello(
                             "'source':{'repository':'https://git.example.org/hello.git','chart-path':'chart','credentials':'git'}",
                             "",
@@ -269,6 +273,9 @@ final class RealKubernetesTest {
                                 "{'name':'all'}", "{'name':'all','selector':[{'label':'a','value':['b']}]}"));
                 await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                     fleet.reconcileAll();
+                    assertThat(kubernetes.list(FleetStandIn.HELM_OP, "", ""))
+                            .allMatch(
+                                    op -> op.at("/spec/helm/values/limits/cpu").isNull());
                     assertThat(adapter.get("/cluster[name=factory]/state")).contains("\"ready\"");
                 });
             }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The charts, bundles, cluster groups and deployments of a valid configuration; it says what a cluster should run. All nodes are RFC 7951
@@ -81,8 +82,8 @@ public final class Catalog {
                     charts.getOrDefault(common.path("chart").asText(), MissingNode.getInstance()),
                     versioned.path("chart-version").asText(),
                     layers.stream()
-                            .filter(layer -> layer.has("value"))
-                            .map(layer -> layer.path("value"))
+                            .flatMap(layer -> Stream.of(layer.path("values-yaml"), layer.path("value")))
+                            .filter(layer -> !layer.isMissingNode())
                             .toList()));
         }
         releases.sort(Comparator.comparing(Release::name));

@@ -91,6 +91,14 @@ final class ClusterRules {
         String method = cluster.path("method").asText("helm");
         for (Placement placement : placements) {
             for (Release release : placement.releases()) {
+                if (release.upgradesCrds() && method.equals("fleet")) {
+                    report(
+                            cluster,
+                            placement,
+                            "crds-not-upgraded",
+                            "Fleet cannot upgrade the CRDs of the chart '%s'. Deploy them as a chart that has them as templates."
+                                    .formatted(release.chartName()));
+                }
                 if (release.isFromSource() && method.equals("helm")) {
                     report(
                             cluster,
@@ -143,7 +151,7 @@ final class ClusterRules {
     /** A version that changes. */
     private record Step(String what, String from, String to) {
         boolean isBackwards() {
-            return new Semver(to).isLowerThan(new Semver(from));
+            return new Semver(to.replaceFirst("^v", "")).isLowerThan(new Semver(from.replaceFirst("^v", "")));
         }
     }
 

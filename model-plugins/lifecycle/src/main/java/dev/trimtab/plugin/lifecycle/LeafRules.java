@@ -15,13 +15,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks the leaves whose syntax no YANG pattern describes. */
 final class LeafRules {
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+
+    private static final Pattern SET_SYNTAX = Pattern.compile("[\\[,=]");
 
     private LeafRules() {}
 
@@ -37,6 +43,13 @@ final class LeafRules {
                             "value-not-json",
                             "The value '" + value.path("path").asText()
                                     + "' is not JSON. Use the leaf text for a string.");
+                }
+            }
+            for (String file : entry.findValuesAsText("values-yaml")) {
+                try {
+                    ValuesYaml.read(file);
+                } catch (IllegalArgumentException e) {
+                    report.accept("values-not-yaml", "Helm cannot read the values-yaml: " + e.getMessage() + ".");
                 }
             }
             for (String expires : entry.findValuesAsText("expires")) {
@@ -55,6 +68,35 @@ final class LeafRules {
             }
         });
         return violations;
+    }
+
+    /**
+     * Refuses the paths to which {@code helm --set} gives another meaning than a key. One that an entry has already may stay.
+     *
+     * @param before the entry before the change; a missing node if it is new
+     */
+    static List<Violation> checkValuePaths(Path place, JsonNode before, JsonNode entry) {
+        Set<String> known = valuePaths(before).collect(Collectors.toSet());
+        return valuePaths(entry)
+                .distinct()
+                .filter(path -> !known.contains(path)
+                        && SET_SYNTAX.matcher(path.replaceAll("\\\\.", "")).find())
+                .map(path -> new Violation(
+                        place,
+                        "value-path-unsupported",
+                        null,
+                        "The path '" + path
+                                + "' has a list index, a comma or an equals sign. Give a list as a whole, as json or in values-yaml."
+                                + " If the character is part of a key, write a backslash before it.",
+                        null))
+                .toList();
+    }
+
+    private static Stream<String> valuePaths(JsonNode entry) {
+        return entry.findValues("value").stream()
+                .flatMap(JsonNode::valueStream)
+                .filter(value -> value.has("path"))
+                .map(value -> value.path("path").asText());
     }
 
     /** Empty for a text such as February 30, which the YANG type lets pass. */

@@ -1,5 +1,6 @@
 package dev.trimtab.plugin.lifecycle;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
@@ -63,6 +64,14 @@ public final class LifecyclePlugin implements ModelPlugin {
     public List<Violation> validate(TargetId target, ProposedChange change) {
         var lists = new ChangedLists(change);
         List<Violation> violations = new ArrayList<>(LeafRules.check(lists.changed()));
+        if (!change.isUndo()) {
+            lists.changed()
+                    .forEach((path, entry) -> violations.addAll(LeafRules.checkValuePaths(
+                            path,
+                            lists.before(path.elements().getFirst().name())
+                                    .getOrDefault(entry.path("name").asText(), MissingNode.getInstance()),
+                            entry)));
+        }
         violations.addAll(new ClusterRules(lists, change.isUndo(), Instant.now()).check());
         if (!change.isAutomaticUndo()) {
             violations.addAll(new ProtectionRule(lists).check());

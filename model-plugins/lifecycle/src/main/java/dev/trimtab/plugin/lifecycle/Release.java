@@ -7,7 +7,7 @@ import java.util.List;
  * One Helm release that a cluster should run.
  *
  * @param chart the entry of {@code /chart}
- * @param layers the lists {@code value} that apply; later ones replace earlier ones
+ * @param layers the texts {@code values-yaml} and the lists {@code value} that apply; later ones replace earlier ones
  */
 public record Release(String name, JsonNode chart, String chartVersion, List<JsonNode> layers) {
     public Release {
@@ -21,6 +21,10 @@ public record Release(String name, JsonNode chart, String chartVersion, List<Jso
     /** Whether the chart is a folder of its source repository, and is in no chart repository. */
     public boolean isFromSource() {
         return !chart.has("repository");
+    }
+
+    public boolean upgradesCrds() {
+        return chart.path("crds").asText().equals("upgrade");
     }
 
     /** The APIs that the chart's version serves. */

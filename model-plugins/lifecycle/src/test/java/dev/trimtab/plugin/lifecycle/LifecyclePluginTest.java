@@ -11,8 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules that the plugin adds to the YANG. */
 final class LifecyclePluginTest {
@@ -150,6 +154,64 @@ final class LifecyclePluginTest {
         assertThat(change(APP, deployment("1.11.0", hold("2999-01-01")))).hasSize(1);
         assertThat(change(LAB, cluster(runs("1.11.0") + hold("2001-01-01")))).isEmpty();
         assertThat(change(LAB, cluster(hold("2999-01-01")))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+  a.b-c/d        | true
+  a[0].b         | false
+  a,b            | false
+  a=b            | false
+  a\\\\[0]      | true
+  a\\\\\\\\[0] | false
+  """)
+    void pathMeansWhatItMeansToHelmOrIsRefused(String path, boolean isValid) {
+        String entry =
+                deployment("1.10.0", ",'override':[{'release':'web','value':[{'path':'" + path + "','text':'x'}]}]");
+
+        assertThat(change(APP, entry))
+                .hasSize(isValid ? 0 : 1)
+                .allMatch(one -> one.startsWith("value-path-unsupported"));
+        assertThat(change(APP, entry, true)).isEmpty();
+    }
+
+    @Test
+    void valuesFileThatHelmCannotReadIsRefusedWithItsLine() {
+        String bomb = IntStream.range(1, 30)
+                .mapToObj(i -> "k%d: &k%1$d [*k%d, *k%2$d]".formatted(i, i - 1))
+                .collect(Collectors.joining("\\n", "k0: &k0 x\\n", ""));
+        Map.of(
+                        "a: 1\\n b: 2",
+                        "line 2",
+                        "- a",
+                        "values are a map",
+                        "a: .inf",
+                        "cannot take",
+                        "a: *b",
+                        "no anchor",
+                        "a: " + "[".repeat(200),
+                        "levels deep",
+                        bomb,
+                        "aliases written out")
+                .forEach((file, words) -> assertThat(change(
+                                APP,
+                                deployment("1.10.0", ",'override':[{'release':'web','values-yaml':'" + file + "'}]")))
+                        .singleElement()
+                        .asString()
+                        .startsWith("values-not-yaml")
+                        .contains(words));
+        assertThat(change(APP, deployment("1.10.0", ",'override':[{'release':'web','values-yaml':'# nothing'}]")))
+                .isEmpty();
+    }
+
+    @Test
+    void fleetCannotUpgradeCrds() {
+        stored.put(LAB, cluster(",'method':'fleet'"));
+
+        assertThat(change("/chart[name=app]", "{'name':'app','repository':'oci://example.org','crds':'upgrade'}"))
+                .singleElement()
+                .asString()
+                .startsWith("crds-not-upgraded");
     }
 
     @Test

@@ -44,6 +44,8 @@ final class AdminMessages {
                                     case APPLIED -> TargetOutcome.Status.STATUS_APPLIED;
                                     case REFUSED -> TargetOutcome.Status.STATUS_REFUSED;
                                     case SUPERSEDED -> TargetOutcome.Status.STATUS_SUPERSEDED;
+                                    case PENDING -> TargetOutcome.Status.STATUS_PENDING;
+                                    case NOT_VERIFIED -> TargetOutcome.Status.STATUS_NOT_VERIFIED;
                                 })
                         .setMessage(result.message()));
         return outcome;

@@ -104,9 +104,12 @@ final class SetOutcomes {
         if (answer == null) {
             return TargetOutcome.Status.STATUS_PENDING;
         }
-        return answer.status() == TargetResult.Status.APPLIED
-                ? TargetOutcome.Status.STATUS_APPLIED
-                : TargetOutcome.Status.STATUS_SUPERSEDED;
+        return switch (answer.status()) {
+            case APPLIED -> TargetOutcome.Status.STATUS_APPLIED;
+            case PENDING -> TargetOutcome.Status.STATUS_PENDING;
+            case NOT_VERIFIED -> TargetOutcome.Status.STATUS_NOT_VERIFIED;
+            case SUPERSEDED, REFUSED -> TargetOutcome.Status.STATUS_SUPERSEDED;
+        };
     }
 
     private SetOutcome preview(CommitResult result) {

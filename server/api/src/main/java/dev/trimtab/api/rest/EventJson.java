@@ -11,7 +11,6 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.workflow.runtime.InstanceNews;
-import java.util.Locale;
 import java.util.OptionalLong;
 
 /** Events as server-sent events have them: a name, JSON, and for what has a place in the log an id to go on from. */
@@ -97,7 +96,7 @@ final class EventJson {
                 .put("target", result.target().value())
                 .put("revision", result.revision().value())
                 .put("time", result.time().toString())
-                .put("status", result.status().name().toLowerCase(Locale.ROOT));
+                .put("status", result.status().word());
         return result.message().isEmpty() ? json : json.put("reason", result.message());
     }
 

@@ -58,6 +58,11 @@ public interface Backends {
         return List.of();
     }
 
+    /** How far a pending transaction has come at the systems behind a target's adapters; empty if none says. */
+    default String progress(long index, TargetId target) {
+        return "";
+    }
+
     /** How a transaction stands at each backend of a target; nothing for a target that has no named backend. */
     default List<Standing> standings(long index, TargetId target, Revision revision) {
         return List.of();

@@ -48,7 +48,7 @@ record Previewer(String name, Backend backend, SentRevisions held, Numbering rev
         try {
             return backend
                     .preview(new BackendChange(0, deletes, replacements, List.of())
-                            .with(new BackendChange.Marks("", isUndo, false)))
+                            .with(new BackendChange.Marks("", isUndo, false, 0)))
                     .stream()
                     .map(one -> new BackendPreview(
                             name, one.system(), one.isRefusal() ? Outcome.REFUSED : Outcome.CHANGE, one.text()))

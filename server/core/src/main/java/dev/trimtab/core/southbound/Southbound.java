@@ -297,6 +297,11 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
+    public String progress(long index, TargetId target) {
+        return outcomes.progress(index, target);
+    }
+
+    @Override
     public List<Standing> standings(long index, TargetId target, Revision revision) {
         List<BackendController> all = backends(target);
         if (all.stream().allMatch(backend -> backend.id().isDefault())) {

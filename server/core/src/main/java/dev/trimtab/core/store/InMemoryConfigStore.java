@@ -108,6 +108,13 @@ final class InMemoryConfigStore implements ConfigStore {
     }
 
     @Override
+    public List<TargetResult> undelivered(BackendId backend) {
+        synchronized (state) {
+            return state.undelivered(backend);
+        }
+    }
+
+    @Override
     public void hold(BackendId backend, Set<Revision> revisions) {
         synchronized (state) {
             state.hold(backend, revisions);

@@ -48,6 +48,14 @@ public final class Outcomes {
         return answers(index, target, revision, store.results(index));
     }
 
+    /** How far a transaction has come at the systems behind a target's adapters, such as "3 of 10 clusters"; empty if none says. */
+    public String progress(long index, TargetId target) {
+        return store.results(index).stream()
+                .filter(result -> result.target().equals(target) && result.status() == Status.PENDING)
+                .map(TargetResult::message)
+                .collect(Collectors.joining("; "));
+    }
+
     private SortedMap<String, Optional<TargetResult>> answers(
             long index, TargetId target, Revision revision, List<TargetResult> noted) {
         Map<String, TargetResult> ofTarget = new HashMap<>();
@@ -66,7 +74,8 @@ public final class Outcomes {
                     store.applied(new BackendId(target, name))
                             .filter(newest -> newest.revision().compareTo(revision) >= 0)
                             .map(newest -> overtaken(index, revision, newest, own))
-                            .or(() -> Optional.ofNullable(own)));
+                            .or(() -> Optional.ofNullable(own))
+                            .filter(result -> result.status() != Status.PENDING));
         }
         return answers;
     }
@@ -96,8 +105,9 @@ public final class Outcomes {
     private static int severity(TargetResult result) {
         return switch (result.status()) {
             case APPLIED -> 0;
-            case SUPERSEDED -> 1;
-            case REFUSED -> 2;
+            case NOT_VERIFIED -> 1;
+            case SUPERSEDED, PENDING -> 2;
+            case REFUSED -> 3;
         };
     }
 

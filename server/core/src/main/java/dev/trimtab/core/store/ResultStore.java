@@ -20,6 +20,9 @@ public interface ResultStore extends Leadership {
     /** The backend's newest result with status {@link TargetResult.Status#APPLIED}, with all that was skipped so far; empty while there is none. */
     Optional<TargetResult> applied(BackendId backend);
 
+    /** The results of the transactions that an adapter has accepted, and that are pending or refused at its systems. */
+    List<TargetResult> undelivered(BackendId backend);
+
     /**
      * Notes of which revisions of a target's configuration a backend may hold something; replaces the earlier note. Durable on return.
      *

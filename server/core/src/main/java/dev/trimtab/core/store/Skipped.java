@@ -40,6 +40,12 @@ public record Skipped(ImmutableRangeSet<Long> all, ImmutableRangeSet<Long> refus
         return now.isEmpty() ? this : new Skipped(oldestJoined(all.union(now)), newest(refused.union(refusedNow)));
     }
 
+    /** These and one more. */
+    Skipped and(Revision revision, boolean wasRefused) {
+        var one = ImmutableRangeSet.of(Range.closedOpen(revision.value(), revision.value() + 1));
+        return new Skipped(oldestJoined(all.union(one)), wasRefused ? newest(refused.union(one)) : refused);
+    }
+
     private static ImmutableRangeSet<Long> oldestJoined(ImmutableRangeSet<Long> revisions) {
         List<Range<Long>> runs = revisions.asRanges().asList();
         Range<Long> oldest = runs.getFirst().span(runs.get(Math.max(0, runs.size() - RUNS_MAX)));

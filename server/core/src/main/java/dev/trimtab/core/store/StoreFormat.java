@@ -127,6 +127,8 @@ public final class StoreFormat {
             case APPLIED -> 0;
             case REFUSED -> 1;
             case SUPERSEDED -> 2;
+            case PENDING -> 3;
+            case NOT_VERIFIED -> 4;
         };
         boolean skips = !result.skipped().equals(Skipped.NONE);
         out.writeByte(status
@@ -241,6 +243,8 @@ public final class StoreFormat {
             case 0 -> TargetResult.Status.APPLIED;
             case 1 -> TargetResult.Status.REFUSED;
             case 2 -> TargetResult.Status.SUPERSEDED;
+            case 3 -> TargetResult.Status.PENDING;
+            case 4 -> TargetResult.Status.NOT_VERIFIED;
             default -> throw new IOException("result of unknown status " + status);
         };
     }

@@ -136,6 +136,11 @@ public final class StoreState {
         return answers.applied(backend);
     }
 
+    /** See {@link ResultStore#undelivered}. */
+    public List<TargetResult> undelivered(BackendId backend) {
+        return answers.undelivered(backend);
+    }
+
     /** See {@link LeaseStore#acquire}. */
     public long acquire(String lease) {
         return acquire(lease, 1);

@@ -5,6 +5,7 @@ import dev.trimtab.model.Revision;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the backends answered, as far back as it still says something, and what they may hold. Not thread-safe. */
 final class TargetAnswers {
@@ -86,7 +88,8 @@ final class TargetAnswers {
         }
         NavigableSet<Long> alike = like(result);
         alike.add(result.index());
-        if (alike.size() > TargetResult.KEPT) {
+        if (alike.size()
+                > (result.status() == TargetResult.Status.PENDING ? TargetResult.PENDING_KEPT : TargetResult.KEPT)) {
             forget(alike.removeFirst(), result.backend());
         }
     }
@@ -100,7 +103,13 @@ final class TargetAnswers {
 
     private void forget(long index, BackendId backend) {
         Map<BackendId, TargetResult> toTransaction = Objects.requireNonNull(results.get(index));
-        toTransaction.remove(backend);
+        TargetResult forgotten = Objects.requireNonNull(toTransaction.remove(backend));
+        if (forgotten.isIsolated() && forgotten.status() != TargetResult.Status.APPLIED) {
+            // Without its note, the newest confirmation would answer for it with "applied".
+            applied.computeIfPresent(
+                    backend,
+                    (_, newest) -> newest.skipping(newest.skipped().and(forgotten.revision(), forgotten.wasRefused())));
+        }
         if (toTransaction.isEmpty()) {
             results.remove(index);
         }
@@ -108,6 +117,17 @@ final class TargetAnswers {
 
     List<TargetResult> to(long index) {
         return List.copyOf(results.getOrDefault(index, Map.of()).values());
+    }
+
+    List<TargetResult> undelivered(BackendId backend) {
+        return Stream.of(TargetResult.Status.PENDING, TargetResult.Status.REFUSED)
+                .flatMap(status ->
+                        answered
+                                .getOrDefault(new Kind(backend, status, false), Collections.emptyNavigableSet())
+                                .stream())
+                .flatMap(index -> to(index).stream())
+                .filter(result -> result.backend().equals(backend) && result.isIsolated())
+                .toList();
     }
 
     Optional<TargetResult> applied(BackendId backend) {

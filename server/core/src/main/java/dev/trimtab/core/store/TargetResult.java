@@ -3,6 +3,7 @@ package dev.trimtab.core.store;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
+import java.util.Locale;
 
 /**
  * What one backend answered to one transaction.
@@ -13,7 +14,7 @@ import java.time.Instant;
  * @param message the backend's reason for a refusal, or what is not in effect of a confirmed change; at most 1,000 characters
  * @param skipped of a confirmation: the earlier revisions that it does not answer for
  * @param undoneBy of a refusal: the transaction that has undone the refused one; 0 if none has
- * @param isIsolated of a confirmation: it answers for this transaction alone, and the backend may lack earlier ones
+ * @param isIsolated it answers for this transaction alone, whatever the backend has confirmed before or since
  */
 public record TargetResult(
         BackendId backend,
@@ -28,6 +29,9 @@ public record TargetResult(
     /** Kept of each backend and each status. For the others the newest confirmation answers, with what it has {@link Skipped}. */
     public static final int KEPT = 64;
 
+    /** Kept of each backend, in place of {@link #KEPT}. */
+    public static final int PENDING_KEPT = 1000;
+
     private static final int MESSAGE_MAX = 1000;
 
     /** How far the transaction came at the target. */
@@ -40,7 +44,16 @@ public record TargetResult(
          * The backend has a later transaction, and is not known to have had this one. It was overwritten while it waited; or refused,
          * which the message says then; or the server cannot tell.
          */
-        SUPERSEDED
+        SUPERSEDED,
+        /** An adapter has it, and its systems do not have it yet. It is no answer: {@link Outcomes#of} leaves it out. */
+        PENDING,
+        /** An adapter has handed it on, and cannot read whether it is in effect. */
+        NOT_VERIFIED;
+
+        /** As the API writes it. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     public TargetResult {
@@ -73,7 +86,7 @@ public record TargetResult(
         return new TargetResult(backend, index, revision, status, time, message, skipped, transaction, isIsolated);
     }
 
-    /** The same confirmation, for this transaction alone. */
+    /** The same result, for this transaction alone. */
     public TargetResult isolated() {
         return new TargetResult(backend, index, revision, status, time, message, skipped, undoneBy, true);
     }
@@ -81,6 +94,13 @@ public record TargetResult(
     /** The same result with another message. */
     public TargetResult saying(String other) {
         return new TargetResult(backend, index, revision, status, time, other, skipped, undoneBy, isIsolated);
+    }
+
+    /** The same as a node of cluster version 1 can read it. "Superseded" is its word for "the server cannot tell". */
+    public TargetResult inFirstVersion() {
+        return status == Status.PENDING || status == Status.NOT_VERIFIED
+                ? new TargetResult(backend, index, revision, Status.SUPERSEDED, time, "", skipped, undoneBy, isIsolated)
+                : this;
     }
 
     /** Whether the backend said no to it, whatever it has taken since. */

@@ -71,7 +71,7 @@ final class Rollback {
     /** Notes at the backends' refusals of a transaction which one has undone it. The undo stands also if the note fails. */
     static void noteUndone(long index, CommitResult undo, ConfigStore store) {
         List<TargetResult> refusals = store.results(index).stream()
-                .filter(result -> undo.index() > 0 && result.status() == TargetResult.Status.REFUSED)
+                .filter(result -> undo.index() > 0 && result.wasRefused())
                 .map(refusal -> refusal.undoneBy(undo.index()))
                 .toList();
         try {

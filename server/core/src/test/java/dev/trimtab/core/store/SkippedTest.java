@@ -54,6 +54,25 @@ class SkippedTest {
     }
 
     @Test
+    void acceptedTransactionThatDidNotArriveNeverBecomesApplied() {
+        store.record(
+                List.of(answer(1, Status.APPLIED), answer(1, Status.PENDING).isolated()));
+        for (long revision = 2; revision < 200; revision++) {
+            store.record(List.of(
+                    answer(revision, Status.APPLIED),
+                    answer(revision, revision % 2 == 0 ? Status.REFUSED : Status.NOT_VERIFIED)
+                            .isolated()));
+        }
+
+        assertThat(new Outcomes(store, _ -> Set.of()).of(1, Map.of(LEAF, new Revision(1))))
+                .isEmpty();
+        assertThat(LongStream.range(2, 200))
+                .allMatch(revision -> result(revision).status() != Status.APPLIED
+                        && result(revision).wasRefused() == (revision % 2 == 0));
+        assertThat(store.undelivered(BackendId.of(LEAF))).hasSize(1 + TargetResult.KEPT);
+    }
+
+    @Test
     void whatWasSkippedIsReadBackWithTheState() throws IOException {
         var state = new StoreState(_ -> {});
         state.record(answer(2, Status.REFUSED));

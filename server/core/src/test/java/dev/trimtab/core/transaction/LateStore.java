@@ -133,4 +133,9 @@ final class LateStore implements ConfigStore {
     public void close() {
         store.close();
     }
+
+    @Override
+    public List<TargetResult> undelivered(BackendId backend) {
+        return store.undelivered(backend);
+    }
 }

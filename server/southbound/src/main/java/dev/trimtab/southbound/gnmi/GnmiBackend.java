@@ -192,6 +192,7 @@ final class GnmiBackend implements Backend {
                     .setName(marks.name())
                     .setUndo(marks.isUndo())
                     .setUnconfirmed(marks.isUnconfirmed())
+                    .setRevision(marks.revision())
                     .build()));
         }
         if (withTerm) {
@@ -278,7 +279,11 @@ final class GnmiBackend implements Backend {
                     .capabilities(CapabilityRequest.getDefaultInstance());
             features = SetExtension.features(answer.getExtensionList())
                     .map(told -> new Features(
-                            told.getEachTransaction(), told.getPreview(), told.getEffects(), told.getDefersEffects()))
+                            told.getEachTransaction(),
+                            told.getPreview(),
+                            told.getEffects(),
+                            told.getDefersEffects(),
+                            told.getDeliveries()))
                     .orElse(Features.NONE);
             inspects = SetExtension.features(answer.getExtensionList())
                     .filter(AdapterFeatures::getInspect)

@@ -158,7 +158,10 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         if (results.isEmpty()) {
             return;
         }
-        var note = new StoreOperation.Note(results);
+        var note = new StoreOperation.Note(
+                log.isOfFirstVersion()
+                        ? results.stream().map(TargetResult::inFirstVersion).toList()
+                        : results);
         if (results.size() > 1 && note.encode().length > settings.bounds().operationBytesMax()) {
             int half = results.size() / 2;
             record(results.subList(0, half));
@@ -181,6 +184,11 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     @Override
     public Optional<TargetResult> applied(BackendId backend) {
         return view.read(state -> state.applied(backend));
+    }
+
+    @Override
+    public List<TargetResult> undelivered(BackendId backend) {
+        return view.read(state -> state.undelivered(backend));
     }
 
     @Override

@@ -208,4 +208,9 @@ final class RatisLog implements ReplicatedLog {
             Thread.currentThread().interrupt();
         }
     }
+
+    @Override
+    public boolean isOfFirstVersion() {
+        return state.version() < 2;
+    }
 }

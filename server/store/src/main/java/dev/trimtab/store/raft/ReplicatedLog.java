@@ -5,6 +5,11 @@ import java.util.function.LongConsumer;
 
 /** The port under {@link RaftConfigStore}: Atomix for a single node, Ratis for a cluster. Thread-safe. See ADR 58. */
 interface ReplicatedLog extends AutoCloseable {
+    /** Whether a member may be of the first release with clusters, so that nothing may be written that it cannot read. */
+    default boolean isOfFirstVersion() {
+        return false;
+    }
+
     /**
      * Returns when the operation is durable on a majority and applied on this node.
      *

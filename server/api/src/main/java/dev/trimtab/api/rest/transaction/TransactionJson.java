@@ -76,12 +76,16 @@ public final class TransactionJson {
                 .filter(candidate -> candidate.target().equals(target))
                 .findFirst();
         if (result.isPresent()) {
-            json.put("status", result.get().status().name().toLowerCase(Locale.ROOT));
+            json.put("status", result.get().status().word());
             if (!result.get().message().isEmpty()) {
                 json.put("reason", result.get().message());
             }
         } else if (backends.drives(target)) {
             json.put("status", backends.reaches(target) ? "pending" : "unreachable");
+            String progress = backends.progress(index, target);
+            if (!progress.isEmpty()) {
+                json.put("reason", progress);
+            }
         }
         for (Backends.Standing standing : backends.standings(index, target, revision)) {
             json.withArrayProperty("backends")
@@ -90,7 +94,7 @@ public final class TransactionJson {
                     .put(
                             "status",
                             standing.status()
-                                    .map(status -> status.name().toLowerCase(Locale.ROOT))
+                                    .map(TargetResult.Status::word)
                                     .orElse(standing.isConnected() ? "pending" : "unreachable"));
         }
     }

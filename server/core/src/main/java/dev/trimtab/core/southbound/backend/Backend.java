@@ -64,8 +64,14 @@ public interface Backend extends AutoCloseable {
      *
      * @param hasEffects whether it names destructive effects
      * @param defersEffects whether it applies an unconfirmed change without them
+     * @param reportsDeliveries whether it accepts a change before its systems have it, and says when they do
      */
-    record Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
+    record Features(
+            boolean wantsEachTransaction,
+            boolean hasPreview,
+            boolean hasEffects,
+            boolean defersEffects,
+            boolean reportsDeliveries) {
         public static final Features NONE = new Features(false, false);
 
         /** Whether an unconfirmed change with these effects has to be kept from the adapter. */
@@ -77,6 +83,11 @@ public interface Backend extends AutoCloseable {
         /** Of an adapter that destroys nothing. */
         public Features(boolean wantsEachTransaction, boolean hasPreview) {
             this(wantsEachTransaction, hasPreview, false, false);
+        }
+
+        /** Of an adapter that answers a change when its systems have it. */
+        public Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
+            this(wantsEachTransaction, hasPreview, hasEffects, defersEffects, false);
         }
     }
 

@@ -26,7 +26,7 @@ public record BackendChange(
      *
      * @param name of the configuration that the change leads to
      */
-    public record Marks(String name, boolean isUndo, boolean isUnconfirmed) {}
+    public record Marks(String name, boolean isUndo, boolean isUnconfirmed, long revision) {}
 
     /** The transaction that led to a change. */
     public record Origin(long transaction, String author, String comment, Instant time) {}

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * although another system refuses an older one. Belongs to one reconciler. Source: ADR 44.
  */
 final class AdapterResults {
+    /** Begins the words about what is not in effect. */
+    static final String EXCEPTIONS = "not all of it is in effect. ";
+
     private final BackendId backend;
     private final Accounting accounting;
     private final Results results;
@@ -109,6 +112,11 @@ final class AdapterResults {
                 .orElseGet(() -> words(remarks()));
     }
 
+    /** Why something of an earlier transaction of a Set is not in effect; empty if all of it is. */
+    String exceptions(Backlog.Step step) {
+        return words(touched(step));
+    }
+
     private Stream<Remark> remarks() {
         return accounting.notInEffect().orElse(List.of()).stream()
                 .filter(remark -> !remark.status().equals("refused"));
@@ -120,7 +128,7 @@ final class AdapterResults {
 
     private static String words(Stream<Remark> remarks) {
         String reasons = remarks.map(Remark::reason).distinct().collect(Collectors.joining(" "));
-        return reasons.isEmpty() ? "" : "not all of it is in effect. " + reasons;
+        return reasons.isEmpty() ? "" : EXCEPTIONS + reasons;
     }
 
     private void note(long transaction, Revision revision, String exceptions) throws InterruptedException {

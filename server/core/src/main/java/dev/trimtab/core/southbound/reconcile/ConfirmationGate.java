@@ -40,7 +40,8 @@ final class ConfirmationGate {
         return Optional.of(new BackendChange.Marks(
                 EffectQuery.name(next),
                 marks.hasUndo(next.target(), from, next.revision()),
-                backend.features().hasEffects() && marks.isUnconfirmed(next.target(), next.revision())));
+                backend.features().hasEffects() && marks.isUnconfirmed(next.target(), next.revision()),
+                next.revision().value()));
     }
 
     /** Whether a configuration with these marks must not be sent yet. */

@@ -77,6 +77,7 @@ public final class Reconciler implements Runnable {
     private final Runnable compare;
     private final AdapterSession adapter;
     private final AdapterResults adapterResults;
+    private final Deliveries deliveries;
     private final TransactionSequence sequence;
     private final ConfirmationGate gate;
     private final ApplyObserver observer;
@@ -125,6 +126,7 @@ public final class Reconciler implements Runnable {
         this.sequence = new TransactionSequence(context, backend, backlog);
         this.gate = new ConfirmationGate(context, backend);
         this.adapterResults = new AdapterResults(context);
+        this.deliveries = new Deliveries(context, backend);
         this.adapter = new AdapterSession(context, backend, adapterResults);
     }
 
@@ -147,7 +149,8 @@ public final class Reconciler implements Runnable {
 
     @Override
     public void run() {
-        try (backend) {
+        try (backend;
+                deliveries) {
             report.term(term);
             long wait = 0;
             while (backlog.await(wait)) {
@@ -324,10 +327,10 @@ public final class Reconciler implements Runnable {
     }
 
     private void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan) throws InterruptedException {
-        boolean isNews = !plan.change().isEmpty()
-                || held.confirmed()
-                        .filter(last -> last.revision().equals(intended.revision()))
-                        .isEmpty();
+        boolean isRepeated = held.confirmed()
+                .filter(last -> last.revision().equals(intended.revision()))
+                .isPresent();
+        boolean isNews = !plan.change().isEmpty() || !isRepeated;
         applied = intended;
         hasRefused = false;
         hasFailed = false;
@@ -343,8 +346,16 @@ public final class Reconciler implements Runnable {
             doubt = "";
             compare.run();
         }
-        adapterResults.confirmed(intended, steps, backlog.carriedBy(intended.revision()));
-        if (isNews) {
+        List<Revision> carried = backlog.carriedBy(intended.revision());
+        boolean awaitsSystems =
+                backend.features().reportsDeliveries() && !plan.change().isEmpty();
+        adapterResults.confirmed(intended, awaitsSystems ? List.of() : steps, carried);
+        if (awaitsSystems) {
+            deliveries.start();
+            if (!isRepeated) {
+                deliveries.accepted(intended, steps, carried, adapterResults);
+            }
+        } else if (isNews) {
             noteApplied(intended, steps, plan.leftBehind());
             log.atInfo()
                     .addKeyValue("target", id)

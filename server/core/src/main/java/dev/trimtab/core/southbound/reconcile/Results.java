@@ -6,6 +6,7 @@ import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.Outcomes;
 import dev.trimtab.core.store.ResultStore;
+import dev.trimtab.core.store.Skipped;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
@@ -19,6 +20,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,6 +110,11 @@ public final class Results implements Controller {
                 .findFirst();
     }
 
+    /** See {@link ResultStore#undelivered}. */
+    List<TargetResult> undelivered(BackendId backend) {
+        return store.undelivered(backend);
+    }
+
     @Override
     public void run(Context context) throws InterruptedException {
         while (!context.isStopping()) {
@@ -125,7 +132,7 @@ public final class Results implements Controller {
     /** One that the store cannot take keeps no other from being recorded. */
     private void record(List<TargetResult> results) {
         try {
-            store.record(results);
+            store.record(results.stream().flatMap(Results::notes).toList());
         } catch (FailureException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -135,6 +142,18 @@ public final class Results implements Controller {
                 log.atError().addKeyValue("result", results).setCause(e).log("a backend's answer cannot be recorded");
             }
         }
+    }
+
+    /** An acceptance and what is known of its delivery are recorded together, so that nobody sees the first alone. */
+    private static Stream<TargetResult> notes(TargetResult result) {
+        if (result.isIsolated() || result.status() != TargetResult.Status.PENDING) {
+            return Stream.of(result);
+        }
+        var accepted = new TargetResult(
+                result.backend(), result.index(), result.revision(), TargetResult.Status.APPLIED, result.time(), "");
+        return Stream.of(
+                accepted.skipping(result.skipped()),
+                result.skipping(Skipped.NONE).isolated());
     }
 
     private void tell() {

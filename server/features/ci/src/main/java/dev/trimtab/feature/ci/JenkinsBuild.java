@@ -12,13 +12,17 @@ import dev.trimtab.workflow.runtime.HttpCalls;
 import dev.trimtab.workflow.runtime.StepFunction;
 import dev.trimtab.workflow.runtime.StepFunction.Done;
 import dev.trimtab.workflow.runtime.StepFunction.Invocation;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,6 +42,14 @@ final class JenkinsBuild implements StepFunction {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Pattern ITEM = Pattern.compile(".*/queue/item/([0-9]{1,18})/?");
     private static final String PARAMETERS = "actions[parameters[name,value]]";
+
+    /** A page has to fit into an answer of 128 KiB. */
+    private static final int PAGE = 150;
+
+    private static final int OVERLAP = 50;
+
+    /** Only ends the reading from a server that never stops. */
+    private static final int QUEUE_ITEMS_MAX = 1_000_000;
 
     private final HttpCalls requests;
 
@@ -122,13 +134,15 @@ final class JenkinsBuild implements StepFunction {
 
         /** The queue is read first: an item that leaves it meanwhile is among the builds. */
         private Result trigger() throws ProblemException {
-            Optional<JsonNode> queued = get("/queue", "items[id,task[url]," + PARAMETERS + "]")
-                    .path("items")
-                    .valueStream()
-                    .filter(item -> isThisJob(item.at("/task/url").asText()) && hasParameters(item))
-                    .findFirst();
-            if (queued.isPresent()) {
-                return queued(queued.get().path("id").asLong());
+            Optional<Set<Long>> items =
+                    get(path, "inQueue").path("inQueue").asBoolean(true) ? queuedItems() : Optional.of(Set.of());
+            if (items.isEmpty()) {
+                return await("the queue of Jenkins to be read");
+            }
+            for (long item : items.get()) {
+                if (hasParameters(get("/queue/item/" + item, PARAMETERS))) {
+                    return queued(item);
+                }
             }
             Optional<JsonNode> build = builds().filter(this::hasParameters).findFirst();
             if (build.isPresent()) {
@@ -150,9 +164,40 @@ final class JenkinsBuild implements StepFunction {
             throw refusal(answer, path + action);
         }
 
+        /** This job's items in a queue of any length. Pages overlap; empty if the queue has moved further than that between two of them. */
+        private Optional<Set<Long>> queuedItems() throws ProblemException {
+            Set<Long> seen = new HashSet<>();
+            Set<Long> own = new TreeSet<>();
+            for (int from = 0; from < QUEUE_ITEMS_MAX; from += PAGE - OVERLAP) {
+                JsonNode page = get("/queue", "items[id,task[url]]{" + from + "," + (from + PAGE) + "}")
+                        .path("items");
+                if (from > 0 && !seen.contains(page.path(0).path("id").asLong(-1))) {
+                    return Optional.empty();
+                }
+                for (JsonNode item : page) {
+                    seen.add(item.path("id").asLong());
+                    if (isThisJob(item.at("/task/url").asText())) {
+                        own.add(item.path("id").asLong());
+                    }
+                }
+                if (page.size() < PAGE) {
+                    return Optional.of(own);
+                }
+            }
+            throw problem(502, "the queue has more than " + QUEUE_ITEMS_MAX + " items");
+        }
+
+        /** Jenkins escapes other characters than we do, so names are compared. */
         private boolean isThisJob(String address) {
-            return address.endsWith(path + "/")
-                    && !address.substring(0, address.length() - path.length()).contains("/job/");
+            try {
+                String decoded = URLDecoder.decode(address.replace("+", "%2B"), StandardCharsets.UTF_8);
+                String own = "/job/" + name.replace("/", "/job/") + "/";
+                return decoded.endsWith(own)
+                        && !decoded.substring(0, decoded.length() - own.length() + 1)
+                                .contains("/job/");
+            } catch (IllegalArgumentException _) {
+                return false;
+            }
         }
 
         /** Jenkins does not show the values of password parameters. */

@@ -80,8 +80,10 @@ public record RocTransactions(History history, Backends backends) {
     private void status(History.Entry entry, ObjectNode json) {
         Optional<TargetResult> refusal =
                 entry.results().stream().filter(TargetResult::wasRefused).findFirst();
-        List<TargetId> answered =
-                entry.results().stream().map(TargetResult::target).toList();
+        List<TargetId> answered = entry.results().stream()
+                .filter(result -> result.status() != TargetResult.Status.NOT_VERIFIED)
+                .map(TargetResult::target)
+                .toList();
         boolean isPending = entry.transaction().targets().keySet().stream()
                 .anyMatch(target -> backends.drives(target) && !answered.contains(target));
         if (refusal.isPresent()) {

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param wanted the version that the configuration asks for
  * @param hold that lasts, in words; null for none
  * @param state of the deployment on the cluster; a missing node if none is reported
+ * @param observed when the cluster last confirmed its state; the epoch if it never has
  * @param message about the cluster as a whole
  */
 public record Cluster(
@@ -22,6 +24,7 @@ public record Cluster(
         @Nullable String hold,
         boolean isOnline,
         JsonNode state,
+        Instant observed,
         String message) {
 
     /** Health that was measured against another version says nothing about the wanted one. */

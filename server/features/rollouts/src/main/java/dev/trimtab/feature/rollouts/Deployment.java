@@ -71,6 +71,7 @@ final class Deployment {
         Path state = Path.of(named("cluster", name)).child("state");
         boolean isOnline =
                 read(state.child("connection"), Content.STATE).asText().equals("online");
+        JsonNode observed = read(state.child("observed"), Content.STATE);
         return new Cluster(
                 name,
                 groups,
@@ -79,6 +80,7 @@ final class Deployment {
                 hold(cluster, now),
                 isOnline,
                 read(state.child(named("deployment", name())), Content.STATE),
+                observed.isTextual() ? OffsetDateTime.parse(observed.asText()).toInstant() : Instant.EPOCH,
                 isOnline ? "" : read(state.child("message"), Content.STATE).asText());
     }
 

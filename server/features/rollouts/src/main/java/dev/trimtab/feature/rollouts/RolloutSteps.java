@@ -151,11 +151,25 @@ public final class RolloutSteps {
         Instant end = call.memo().has("soakEnds")
                 ? Instant.parse(call.memo().path("soakEnds").asText())
                 : call.now().plus(deployment.policy().soakTime());
-        return call.now().isBefore(end)
-                ? await(
-                        memo.put("wasReady", true).put("soakEnds", end.toString()),
-                        "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS))
-                : new Done(gate(check.answer()), "");
+        memo.put("wasReady", true).put("soakEnds", end.toString());
+        if (call.now().isBefore(end)) {
+            return await(memo, "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS));
+        }
+        List<String> stale = deployment.policy().soakTime().isZero() ? List.of() : notObservedSince(end);
+        return stale.isEmpty()
+                ? new Done(gate(check.answer()), "")
+                : await(memo, HealthCheck.names(stale) + " to be observed after the soak time");
+    }
+
+    /** The clusters of the wave that count as ready only by an earlier observation. */
+    private List<String> notObservedSince(Instant time) {
+        return deployment
+                .clusters(fresh())
+                .filter(cluster ->
+                        cluster.isReady() && cluster.observed().isBefore(time.truncatedTo(ChronoUnit.SECONDS)))
+                .map(Cluster::name)
+                .sorted()
+                .toList();
     }
 
     /** The clusters that the present wave has updated. */
