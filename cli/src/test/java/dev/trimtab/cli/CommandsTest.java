@@ -135,6 +135,16 @@ class CommandsTest {
     }
 
     @Test
+    void textFileIsSentAsItIs() {
+        place.withInput("# ours\na: yes\n").run("set", "--target", "acme", GOLD + "/pdb", "--text-file", "-");
+
+        assertThat(server.last().body()).isEqualTo("\"# ours\\na: yes\\n\"");
+        assertThat(place.run("set", "--target", "acme", GOLD + "/pdb", "5", "--text-file", "-")
+                        .err())
+                .contains("takes the place of VALUE");
+    }
+
+    @Test
     void whatGetPrintsAsYamlIsTakenFromAFile() throws IOException {
         String value = "{\"name\":\"no\",\"size\":\"010\",\"ratio\":1.10,\"list\":[{\"id\":\"12:30\"}]}";
         server.answer(data("GET", "content=all&", GOLD), 200, value);

@@ -1,5 +1,7 @@
 package dev.trimtab.cli.config;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.ResourceUrls;
@@ -17,6 +19,8 @@ import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -43,6 +47,12 @@ final class ValueArguments {
     private @Nullable Path file;
 
     @Option(
+            names = "--text-file",
+            paramLabel = "FILE",
+            description = "takes the text of a file as it is, such as a values.yaml, or of standard input when it is -")
+    private @Nullable Path textFile;
+
+    @Option(
             names = "--replace",
             description = "makes it exactly the value, where otherwise the value is merged into it")
     private boolean replace;
@@ -53,13 +63,18 @@ final class ValueArguments {
 
     /** @throws WrongInputException when there is not exactly one value, or it cannot be read */
     private Node value() throws IOException {
-        if (value != null && file == null) {
-            return argument(value);
+        if (Stream.of(value, file, textFile).filter(Objects::nonNull).count() != 1) {
+            throw new WrongInputException(
+                    textFile == null
+                            ? "give one of VALUE and --file"
+                            : "--text-file takes the place of VALUE and --file");
         }
-        if (value == null && file != null) {
-            return terminal.file(file).document();
+        if (textFile != null) {
+            return new Node.Scalar(1, terminal.text(textFile), false);
         }
-        throw new WrongInputException("give one of VALUE and --file");
+        return value != null
+                ? argument(value)
+                : terminal.file(requireNonNull(file)).document();
     }
 
     private static Node argument(String text) {
