@@ -104,8 +104,8 @@ class Trimtab:
         deadline = time.monotonic() + timeout
         while True:
             outcome = Outcome.of(self._nodes.send(Request("GET", f"/api/v1/transactions/{transaction}"), _json))
-            has_backend = any("status" in target for target in outcome.document["targets"])
-            if outcome.status is not Status.COMMITTED or not has_backend or time.monotonic() >= deadline:
+            waits = any(target.get("status") in ("pending", "unreachable") for target in outcome.document["targets"])
+            if outcome.status is not Status.COMMITTED or not waits or time.monotonic() >= deadline:
                 return outcome
             time.sleep(POLL_SECONDS)
 

@@ -73,7 +73,9 @@ public record Outcome(Status status, long transaction, JsonNode document) {
 
     /** Whether a backend has yet to answer. */
     boolean isPending() {
-        return status == Status.COMMITTED && document.path("targets").findValue("status") != null;
+        return status == Status.COMMITTED
+                && document.path("targets").findValuesAsText("status").stream()
+                        .anyMatch(one -> one.equals("pending") || one.equals("unreachable"));
     }
 
     /** The name of the guard rail that blocked it; empty if none did. */
