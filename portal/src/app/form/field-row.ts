@@ -18,6 +18,9 @@ import { OwnerMark } from '../ui/owner';
 /** Where only the size of the type limits a number, nobody wants to read it. */
 const SIZES = /(4294967295|2147483647|18446744073709551615|9223372036854775807)$/;
 
+/** A text that may be this long is the content of a file, such as a values.yaml. */
+const FILE_TEXT = 1_000_000;
+
 /** One field of a form: its name, its control, and what the model says of it. */
 @Component({
   selector: 'tt-field-row',
@@ -63,6 +66,7 @@ export class FieldRow {
     const short = shown(text, this.schema());
     return /^\d{4,}$/.test(text) && !short.startsWith(text) ? short : '';
   });
+  protected readonly takesFile = computed(() => (this.schema().maxLength ?? 0) >= FILE_TEXT);
   protected readonly isNumber = computed(() => this.schema().type === 'integer');
   protected readonly about = computed(() => (this.isAllSaid() ? (this.schema().description ?? '') : brief(this.schema().description)));
   protected readonly more = computed(() => (this.schema().description ?? '').slice(this.about().length).trim());
@@ -93,4 +97,13 @@ export class FieldRow {
   protected readonly faults = computed(() => (this.isWrong() ? this.state().errors().map(error => error.message) : []));
   protected readonly isChanged = computed(() => String(this.state().value()) !== this.before());
   protected readonly was = computed(() => (this.isChanged() && !this.list() && this.before() ? `Was ${shown(this.before(), this.schema())}.` : ''));
+
+  /** Reads no more than shows that a file is too long: a character has at most four bytes. */
+  protected async load(chooser: HTMLInputElement): Promise<void> {
+    const text = await chooser.files?.[0]?.slice(0, 4 * (this.schema().maxLength! + 1)).text();
+    if (text === undefined) return;
+    this.text()!().value.set(text);
+    this.text()!().markAsTouched();
+    chooser.value = '';
+  }
 }
