@@ -107,6 +107,9 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
             if (Accounting.contains(path)) {
                 return target.accounting(path);
             }
+            if (Deliveries.contains(path)) {
+                return target.deliveries();
+            }
         }
         return target.view();
     }
@@ -130,6 +133,7 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
                         .filter(EffectAnalyzer::defersEffects)
                         .isPresent())
                 .addAllActionPaths(targets.actionPaths())
+                .setDeliveries(targets.reportsDeliveries())
                 .setPreview(true);
         return response.addExtension(SetExtension.of(features.build())).build();
     }
