@@ -56,8 +56,7 @@ final class Protection {
         Stream.concat(
                         Stream.of(
                                 "name",
-                                "block",
-                                "rack/name",
+                                "block", "ipv6-block", "rack/name",
                                 "vlan/name",
                                 "prefix/name",
                                 "reservation/name",
@@ -68,7 +67,7 @@ final class Protection {
                                                 "interface/name",
                                                 "interface/mac-address",
                                                 "interface/address/prefix",
-                                                "interface/public-address/ip")
+                                                "interface/public-address/ip", "interface/public-ipv6-address/ip")
                                         .map(leaf -> host + leaf)))
                 .forEach(leaf -> watched.put(Path.parse("/site/" + leaf), paths(site)));
         watched.put(Path.parse("/site/device/type"), paths(site, "/device-type/interface/name"));
@@ -86,7 +85,7 @@ final class Protection {
         return Map.copyOf(watched);
     }
 
-    private static Set<Path> paths(String... paths) {
+    static Set<Path> paths(String... paths) {
         return Stream.of(paths).map(Path::parse).collect(Collectors.toUnmodifiableSet());
     }
 
@@ -114,7 +113,7 @@ final class Protection {
             }
             switch (last(leaf).name()) {
                 case "name", "prefix", "ip" -> nodes.add(leaf.parent());
-                case "block", "mac-address" -> nodes.add(leaf);
+                case "block", "ipv6-block",  "mac-address" -> nodes.add(leaf);
                 case "url" -> nodes.addAll(projects(leaf.parent().parent()));
                 default -> {}
             }
@@ -184,7 +183,7 @@ final class Protection {
                 null);
     }
 
-    private static PathElement last(Path path) {
+    static PathElement last(Path path) {
         return path.elements().getLast();
     }
 
@@ -198,7 +197,7 @@ final class Protection {
     }
 
     /** Without the names of modules. */
-    private static Path plain(Path path) {
+    static Path plain(Path path) {
         return new Path(path.elements().stream()
                 .map(element ->
                         new PathElement(element.name().substring(element.name().indexOf(':') + 1), element.keys()))

@@ -1,5 +1,8 @@
 package dev.trimtab.plugin.provisioning;
 
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
@@ -12,11 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Model {@code provisioning} 1.0.0. All its constraints but {@link Protection} are in the YANG. The engine brings the modules that it imports. */
+/** Model {@code provisioning} 1.0.0. All its constraints but {@link Protection} and {@link NewWrites} are in the YANG. The engine brings the modules that it imports. */
 public final class ProvisioningPlugin implements ModelPlugin {
     public static final ModelId ID = new ModelId("provisioning", "1.0.0");
 
-    private final ModelDescription description = new ModelDescription(
+    private static final Map<Path, Set<Path>> WATCHED = Stream.of(Protection.WATCHED, NewWrites.WATCHED)
+.flatMap(watched -> watched.entrySet().stream())
+.collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue,
+(some, more) -> Stream.concat(some.stream(), more.stream()).collect(Collectors.toUnmodifiableSet())));
+
+private final ModelDescription description = new ModelDescription(
             ID,
             "Provisioning: sites with their hardware, networks and clusters",
             new YangResources(ProvisioningPlugin.class.getClassLoader())
@@ -30,16 +38,19 @@ public final class ProvisioningPlugin implements ModelPlugin {
 
     @Override
     public Set<Path> validatedPaths() {
-        return Protection.WATCHED.keySet();
+        return WATCHED.keySet();
     }
 
     @Override
     public Map<Path, Set<Path>> contextPaths() {
-        return Protection.WATCHED;
+        return WATCHED;
     }
 
     @Override
     public List<Violation> validate(TargetId target, ProposedChange change) {
-        return change.isAutomaticUndo() ? List.of() : new Protection(change).violations();
+        if (change.isAutomaticUndo()) { return List.of(); }
+List<Violation> violations = new ArrayList<>(new Protection(change).violations());
+if (!change.isUndo()) { violations.addAll(new NewWrites(change).violations()); }
+return violations;
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.type;
 
+import com.google.common.net.InetAddresses;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -64,14 +65,14 @@ public record IpPrefix(BigInteger first, int length, int bits) {
         return contains(address) && (length >= bits - 1 || !isReserved);
     }
 
-    /** The first address, without a length. */
+    /** The first address, without a length, as RFC 5952 writes it. */
     public String address() {
         byte[] bytes = new byte[bits / Byte.SIZE];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = first.shiftRight(bits - Byte.SIZE * (i + 1)).byteValue();
         }
         try {
-            return InetAddress.getByAddress(bytes).getHostAddress();
+            return InetAddresses.toAddrString(InetAddress.getByAddress(bytes));
         } catch (UnknownHostException e) {
             throw new IllegalStateException("an address of " + bits + " bits", e);
         }

@@ -76,7 +76,7 @@ public final class Allocator {
         Candidates candidates = Candidates.of(pool, leaf, at.path(), wanted);
         String present = stored(root, at);
         if (present != null && candidates.contains(present)) {
-            if (wanted.length() > 0 && !candidates.isOffered(present)) {
+            if (wanted.length() > 0 && !present.endsWith("/" + wanted.length())) {
                 throw refusal(at, "it has a prefix of another length from this pool; delete that first");
             }
             return present;

@@ -11,8 +11,8 @@ import dev.trimtab.engine.type.IpPrefix;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.model.Path;
+import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ sealed interface Candidates {
      */
     static Candidates of(Pool pool, XNode leaf, Path path, Allocation wanted) {
         if (Pool.isInteger(pool.leaf())) {
-            return integers(requireNonNull(pool.leaf().type()), path, wanted);
+            return integers(requireNonNull(Pool.integerType(pool.leaf())), path, wanted);
         }
         IpPrefix given = IpPrefix.parse(wanted.pool());
         if (!wanted.pool().isEmpty() && (given == null || !wanted.pool().contains("/"))) {
@@ -54,7 +54,8 @@ sealed interface Candidates {
         }
         Containment containment =
                 pool.containments().isEmpty() ? null : pool.containments().getFirst();
-        IpPrefix subnet = containment == null ? null : containment.prefix(leaf);
+        boolean isIpv6 = given == null ? wanted.length() > Integer.SIZE : given.bits() > Integer.SIZE;
+IpPrefix subnet = containment == null ? null : containment.prefix(leaf, isIpv6);
         IpPrefix from = given == null ? subnet : given;
         if (from == null) {
             throw new Failure.FailedPrecondition("cannot allocate " + path
@@ -68,7 +69,7 @@ sealed interface Candidates {
                 from,
                 subnet == null ? from : subnet,
                 wanted.length(),
-                containment == null ? Set.of() : containment.reserved(leaf));
+                containment == null ? TreeRangeSet.create() : containment.reserved(leaf, from.bits()));
         LeafType type = requireNonNull(pool.leaf().type());
         if (wanted.length() > from.bits() || !type.takes(found.text(from.withLength(wanted.length())))) {
             throw malformed(
@@ -125,7 +126,7 @@ sealed interface Candidates {
 
         @Override
         public boolean contains(String value) {
-            return ranges.contains(new BigInteger(value));
+            return ranges.contains(new BigDecimal(value).toBigInteger());
         }
     }
 
@@ -135,7 +136,7 @@ sealed interface Candidates {
      * @param subnet the prefix whose network and broadcast addresses no host gets
      * @param length 0 for addresses
      */
-    record Addresses(IpPrefix pool, IpPrefix subnet, int length, Set<IpPrefix> reserved) implements Candidates {
+    record Addresses(IpPrefix pool, IpPrefix subnet, int length, RangeSet<BigInteger> reserved) implements Candidates {
         @Override
         public @Nullable String first() {
             return within(pool.withLength(length == 0 ? pool.bits() : length));
@@ -144,7 +145,12 @@ sealed interface Candidates {
         @Override
         public @Nullable String after(String value, String obstacle) {
             IpPrefix tried = requireNonNull(IpPrefix.parse(value));
-            IpPrefix taken = IpPrefix.parse(obstacle);
+            RangeSet<BigInteger> inTheWay = reserved.subRangeSet(range(tried));
+if (!inTheWay.isEmpty()) {
+BigInteger end = requireNonNull(reserved.rangeContaining(inTheWay.span().upperEndpoint().subtract(BigInteger.ONE))).upperEndpoint();
+return within(new IpPrefix(end.subtract(BigInteger.ONE), tried.length(), tried.bits()).next());
+}
+IpPrefix taken = IpPrefix.parse(obstacle);
             return within((taken != null && taken.contains(tried) ? taken : tried)
                     .next()
                     .withLength(tried.length()));
@@ -167,7 +173,11 @@ sealed interface Candidates {
         @Override
         public boolean isOffered(String value) {
             IpPrefix parsed = requireNonNull(IpPrefix.parse(value));
-            return length == 0 ? subnet.isHost(parsed) && !reserved.contains(parsed) : parsed.length() == length;
-        }
+            return (length == 0 ? subnet.isHost(parsed) : parsed.length() == length) && !reserved.intersects(range(parsed));
+}
+
+private static Range<BigInteger> range(IpPrefix prefix) {
+return Range.closedOpen(prefix.first(), prefix.first().add(prefix.size()));
+}
     }
 }

@@ -1,10 +1,12 @@
 package dev.trimtab.engine.validation;
 
+import dev.trimtab.engine.type.LeafType;
+import java.util.regex.Pattern;
 import dev.trimtab.engine.schema.ConstraintStatement;
 import dev.trimtab.engine.type.IpPrefix;
 import dev.trimtab.engine.xpath.Operand;
 import dev.trimtab.engine.xpath.XNode;
-import java.math.BigInteger;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * is found with one lookup for each bit.
  */
 final class Claim {
-    private static final int SPAN_MAX = 1024;
+    private static final BigDecimal SPAN_MAX = BigDecimal.valueOf(1024);
+private static final BigDecimal HALF = new BigDecimal("0.5");
+private static final Pattern LENGTH = Pattern.compile("\\d{1,9}(\\.\\d+)?");
 
     private final boolean isPrefix;
     private final String rule;
     private final String message;
     private final List<Operand> per;
     private final List<Operand> span;
+private final BigDecimal step;
     private final List<KeyIndex> peers;
 
     private record Key(Object taken, Object scope) {}
@@ -41,6 +46,8 @@ final class Claim {
         this.per = operands.all(statement, "per");
         this.span = operands.all(statement, "span");
         this.peers = peers;
+LeafType type = operands.leaf().type();
+this.step = type == null || type.resolved().members().isEmpty() ? BigDecimal.ONE : HALF;
         if (!span.isEmpty() && !Pool.isInteger(operands.leaf())) {
             throw operands.fault(statement, "only an integer has a span");
         }
@@ -88,7 +95,7 @@ final class Claim {
     private List<Object> taken(XNode leaf, String value, boolean conflicting) {
         IpPrefix prefix = isPrefix ? IpPrefix.parse(value) : null;
         if (prefix == null) {
-            return span.isEmpty() ? List.of(value) : spanned(leaf, new BigInteger(value));
+            return span.isEmpty() ? List.of(value) : spanned(leaf, new BigDecimal(value));
         }
         List<Object> taken = new ArrayList<>(List.of(prefix));
         if (conflicting) {
@@ -101,15 +108,16 @@ final class Claim {
         return taken;
     }
 
-    private List<Object> spanned(XNode leaf, BigInteger first) {
-        List<String> given = span.getFirst().texts(leaf);
-        int count = !given.isEmpty() && given.getFirst().matches("\\d{1,9}") ? Integer.parseInt(given.getFirst()) : 1;
-        List<Object> values = new ArrayList<>();
-        for (int i = 0; i < Math.min(count, SPAN_MAX); i++) {
-            values.add(first.add(BigInteger.valueOf(i)).toString());
-        }
-        return values;
-    }
+    private List<Object> spanned(XNode leaf, BigDecimal first) {
+List<String> given = span.getFirst().texts(leaf);
+boolean isGiven = !given.isEmpty() && LENGTH.matcher(given.getFirst()).matches();
+BigDecimal end = first.add(isGiven ? new BigDecimal(given.getFirst()).min(SPAN_MAX) : BigDecimal.ONE);
+List<Object> values = new ArrayList<>();
+for (BigDecimal next = first; next.compareTo(end) < 0; next = next.add(step)) {
+values.add(next.stripTrailingZeros().toPlainString());
+}
+return values;
+}
 
     /** Another leaf that conflicts with {@code leaf} if that has {@code value}; null if there is none. The leaf need not exist. */
     @Nullable XNode conflict(XNode leaf, String value, ConstraintIndexes indexes) {

@@ -77,7 +77,7 @@ final class Report {
                 .filter(node -> !isBelowWithered(node))
                 .map(Paths::instance)
                 .collect(Collectors.toUnmodifiableSet());
-        return new Verdict(violations.stream().sorted(ORDER).toList(), topmost, indexes, links);
+        return new Verdict(violations.stream().distinct().sorted(ORDER).toList(), topmost, indexes, links);
     }
 
     private boolean isBelowWithered(XNode node) {

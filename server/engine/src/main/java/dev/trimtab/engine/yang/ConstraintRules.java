@@ -8,17 +8,11 @@ import java.util.TreeSet;
 /** A statement of {@code trimtab-constraints} stands only where it has an effect. Elsewhere it would be ignored silently. */
 final class ConstraintRules {
     private static final Set<String> LEAF = Set.of("leaf");
-    private static final Map<String, Set<String>> PARENTS = Map.of(
-            "exclusive", LEAF,
-            "disjoint", LEAF,
-            "inside", LEAF,
-            "refers-to", LEAF,
-            "per", Set.of("exclusive", "disjoint"),
-            "span", Set.of("exclusive"),
-            "reserved", Set.of("inside"),
-            "model", Set.of("refers-to"),
-            "target", Set.of("refers-to"),
-            "message", Set.of("exclusive", "disjoint", "inside", "refers-to"));
+    private static final Map<String, Set<String>> PARENTS = Map.ofEntries(
+Map.entry("exclusive", LEAF), Map.entry("disjoint", LEAF), Map.entry("inside", LEAF), Map.entry("refers-to", LEAF),
+Map.entry("per", Set.of("exclusive", "disjoint")), Map.entry("span", Set.of("exclusive")), Map.entry("reserved", Set.of("inside")),
+Map.entry("through", Set.of("reserved")), Map.entry("model", Set.of("refers-to")), Map.entry("target", Set.of("refers-to")),
+Map.entry("message", Set.of("exclusive", "disjoint", "inside", "refers-to")));
 
     private ConstraintRules() {}
 

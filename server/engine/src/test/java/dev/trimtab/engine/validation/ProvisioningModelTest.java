@@ -1,5 +1,7 @@
 package dev.trimtab.engine.validation;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import static dev.trimtab.engine.validation.ExampleSite.BERLIN;
 import static dev.trimtab.engine.validation.ExampleSite.VALIDATOR;
 import static java.util.Objects.requireNonNull;
@@ -46,6 +48,19 @@ class ProvisioningModelTest {
         cluster[name=berlin-development]/node[name=node1] | {'role':['worker']} | A machine is a node of one cluster
         cluster[name=berlin-development]/pod-range | '10.0.0.0/8' | A cluster's pod range and service range do not overlap
         device[name=node1] | | refers to
+            device[name=mgmtserver]/interface[name=eno1]/public-address/gateway | '198.51.100.1' | A gateway lies in its subnet
+            device[name=mgmtserver]/interface[name=x] | {'parent':'vlan800'} | A virtual interface is on a port or a bond
+            device[name=node1]/interface[name=eno1]/bond | 'ens1f0' | The device has no bond of this name
+            device[name=node1]/interface[name=eno1]/type | 'lag' | A port of the device's type and a virtual interface
+            device[name=node1]/interface[name=x] | {'type':'lag','bond':'x'} | Only a port is a member of a bond
+            device[name=node1]/interface[name=x] | {'type':'lc','panel-side':'front','vlan':'MGMT'} | A patch panel's port has no settings
+            device[name=node1]/interface[name=x] | {'type':'lc','panel-side':'front','rear-port':'eno1'} | The same list has no rear port
+            device[name=node1]/position | '40.5' | A rack unit holds one device
+            device[name=node1]/position | '1.3' | Use whole or half rack units
+            device[name=node1]/status | 'paused' | Only a virtual machine can be paused
+            prefix[name=x] | {'cidr':'2001:db8::/64'} | A prefix lies inside the site's block
+            prefix[name=mgmt]/gateway | 'fe80::1' | A gateway is of the same family
+            reservation[name=x] | {'ip':'10.0.0.99'} | A reservation needs a prefix
         """)
     void refusesInWords(String path, @Nullable String json, String message) {
         DataTreeCandidate change = ONE.change(full(path), json);
@@ -59,7 +74,32 @@ class ProvisioningModelTest {
         assertThat(incremental.indexes().holdsTheSame(whole.indexes())).isTrue();
     }
 
-    /** Allocated bytes stand for work: they do not depend on the machine's speed. */
+    @Test
+void takesHalfUnitsHalfDepthBondsAndGatewaysOutsideTheSubnet() {
+var site = new ExampleSite();
+site.put("/device-type[name=half]", "{'manufacturer':'m','model':'h','height':'0.5','full-depth':false}");
+String half = "{'type':'half','role':'pdu','rack':'rack1','position':%s,'face':'%s'}";
+site.put(full("device[name=a]"), half.formatted("1", "front"));
+site.put(full("device[name=b]"), half.formatted("'1.5'", "front"));
+site.put(full("device[name=c]"), half.formatted("1", "rear"));
+site.put(full("device[name=d]"), """
+    {'type':'half','role':'server','interface':[{'name':'bond0','type':'lag'},{'name':'e','type':'lte','bond':'bond0'},
+     {'name':'up','parent':'bond0','vlan':'MGMT','public-address':{'ip':'203.0.113.9','subnet':'203.0.113.9/32','gateway':'192.0.2.1'},
+      'public-ipv6-address':{'ip':'2001:db8::9','subnet':'2001:db8::/64','gateway':'fe80::1'}}]}""");
+site.put(full("cable[name=x]"), "{'a':{'device':'d','interface':'e'},'b':{'device':'leaf2','interface':'swp9'}}");
+
+assertThat(refusals(site, "device[name=e]", half.formatted("'1.0'", "rear"))).singleElement().asString().startsWith("A rack unit holds one device");
+assertThat(refusals(site, "/device-type[name=half]/full-depth", null)).isNotEmpty();
+assertThat(refusals(site, "device[name=c]/face", "'front'")).isNotEmpty();
+assertThat(refusals(site, "device[name=d]/interface[name=e]", null)).singleElement().asString().startsWith("The device has no port");
+assertThat(refusals(site, "device[name=node1]/position", "40")).hasSize(1);
+}
+
+private static List<String> refusals(ExampleSite site, String path, @Nullable String json) {
+return VALIDATOR.validate(site.indexes(), site.change(full(path), json)).violations().stream().map(Violation::message).toList();
+}
+
+/** Allocated bytes stand for work: they do not depend on the machine's speed. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         prefix[name=x] | {'cidr':'10.0.3.128/25'}
