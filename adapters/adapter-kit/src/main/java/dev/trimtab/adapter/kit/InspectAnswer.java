@@ -34,7 +34,8 @@ final class InspectAnswer {
             case PURPOSE_DISCOVER -> {
                 Inspector.Discovery found = inspector.discover(target.id(), parse(request.getConfiguration()));
                 answer.setConfiguration(found.configuration().toString()).addAllSeparable(found.separable());
-                found.leftOut()
+                found.standIns().forEach((entry, node) -> answer.putStandIns(entry.toString(), node.toString()));
+found.leftOut()
                         .forEach(one -> answer.addLeftOutBuilder()
                                 .setPath(one.path().toString())
                                 .setRule(one.rule())
@@ -42,7 +43,8 @@ final class InspectAnswer {
             }
             case PURPOSE_PREPARE_IMPORT ->
                 inspector.prepareImport(target.id(), target.withDefaults(request.getConfiguration()));
-            case PURPOSE_UNSPECIFIED, UNRECOGNIZED ->
+            case PURPOSE_PROGRESS -> answer.setProgress(inspector.progress(target.id()));
+case PURPOSE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new Failure.Unsupported("the purpose of the inspection is not known").asException();
         }
         return GetResponse.newBuilder()

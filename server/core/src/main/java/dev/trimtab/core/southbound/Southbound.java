@@ -225,7 +225,10 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public void imported(TargetId target) {
+public String importProgress(TargetId target, String backend) { return watch(target, backend).importProgress(); }
+
+@Override
+public void imported(TargetId target) {
         backends(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::imported));
     }
 

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
@@ -51,8 +53,17 @@ final class GnmiInspection implements Inspection {
         List<Violation> leftOut = answer.getLeftOutList().stream()
                 .map(one -> new Violation(Path.parse(one.getPath()), one.getRule(), null, one.getMessage(), null))
                 .toList();
-        return new Discovery(answer.getConfiguration(), leftOut, Set.copyOf(answer.getSeparableList()));
-    }
+        Map<Path, Path> standIns = new HashMap<>();
+answer.getStandInsMap().forEach((entry, node) -> standIns.put(Path.parse(entry), Path.parse(node)));
+return new Discovery(answer.getConfiguration(), leftOut, Set.copyOf(answer.getSeparableList()), standIns);
+}
+
+@Override
+public String progress() throws BackendUnavailableException {
+try { return ask(Purpose.PURPOSE_PROGRESS, "").getProgress(); }
+catch (BackendRefusedException _) { return ""; // an older adapter does not know the question
+}
+}
 
     @Override
     public void prepareImport(String imported) throws BackendRefusedException, BackendUnavailableException {
@@ -68,9 +79,10 @@ final class GnmiInspection implements Inspection {
                         .build()));
         request.getPrefixBuilder().setTarget(target.value());
         try {
-            var answer = gNMIGrpc.newBlockingStub(connection.channel())
-                    .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .get(request.build());
+            var stub = gNMIGrpc.newBlockingStub(connection.channel());
+// An import takes as long as the system is large. The connection's keep-alive finds an adapter that has died.
+boolean isImport = purpose == Purpose.PURPOSE_DISCOVER || purpose == Purpose.PURPOSE_PREPARE_IMPORT;
+var answer = (isImport ? stub : stub.withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)).get(request.build());
             return SetExtension.inspectResponse(answer.getExtensionList())
                     .orElseThrow(() -> new BackendRefusedException("the adapter does not inspect its systems"));
         } catch (StatusRuntimeException e) {

@@ -23,13 +23,11 @@ final class Others {
 
     /** What others have at an endpoint under the names of objects that are about to be sent. */
     Map<ObjectKey, ObjectNode> found(Ledger ledger, URI endpoint, List<WantedObject> puts) throws BackendException {
-        List<ObjectKey> unknown = puts.stream()
-                .map(WantedObject::key)
-                .filter(key -> key.kind().isReadable() && !ledger.knows(key))
+        List<WantedObject> unknown = puts.stream().filter(object -> object.key().kind().isReadable() && !ledger.knows(object.key()))
                 .toList();
         Map<ObjectKey, ObjectNode> found = new HashMap<>();
         if (!unknown.isEmpty()) {
-            client.read(endpoint, unknown).forEach((key, body) -> {
+            client.find(endpoint, unknown).forEach((key, body) -> {
                 if (body instanceof ObjectNode object) {
                     found.put(key, object);
                 }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.backend;
 
+import java.util.Map;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.List;
@@ -19,8 +20,12 @@ public interface Inspection {
      * A configuration with what the systems have besides. It may break the model's rules.
      *
      * @param separable names of nodes that can be left out without the list entry around them
+     * @param standIns new entries that are kept only if another node is left out, each with that node
      */
-    record Discovery(String json, List<Violation> leftOut, Set<String> separable) {}
+record Discovery(String json, List<Violation> leftOut, Set<String> separable, Map<Path, Path> standIns) {}
+
+/** How far the import is that is under way, as a line for people; empty if the adapter does not tell. */
+String progress() throws BackendUnavailableException;
 
     /** Where the systems differ from what the adapter confirmed last. */
     List<Difference> drift() throws BackendRefusedException, BackendUnavailableException;

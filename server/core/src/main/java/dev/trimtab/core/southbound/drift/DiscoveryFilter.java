@@ -1,5 +1,7 @@
 package dev.trimtab.core.southbound.drift;
 
+import java.util.Collection;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import dev.trimtab.core.southbound.backend.Inspection.Discovery;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
@@ -66,12 +68,22 @@ final class DiscoveryFilter {
             Map<Path, Violation> offenders = offenders(
                     present.served().validator().validateAll(configuration).violations());
             if (offenders.isEmpty()) {
-                return new DeviceConfiguration(
-                        JsonWriter.text(model.root(), configuration), leftOut, present.revision());
-            }
-            configuration = without(configuration, offenders);
-        }
-    }
+                return new DeviceConfiguration(JsonWriter.text(model.root(), withoutStandIns(configuration)), leftOut, present.revision());
+}
+configuration = without(configuration, offenders);
+}
+}
+
+/** Removes the stand-ins whose nodes are taken. */
+private NormalizedNode withoutStandIns(NormalizedNode configuration) {
+return delete(configuration, discovery.standIns().entrySet().stream()
+.filter(one -> NormalizedNodes.findNode(configuration, PathResolver.resolve(model, one.getValue()).id()).isPresent())
+.map(Map.Entry::getKey).filter(this::isNew).toList());
+}
+
+private boolean isNew(Path object) {
+return present.read(PathResolver.resolve(model, object).id()).isEmpty();
+}
 
     private boolean isInReadableEntry(Path path) {
         try {
@@ -89,9 +101,7 @@ final class DiscoveryFilter {
         Map<Path, Violation> offenders = new LinkedHashMap<>();
         for (Violation violation : violations) {
             object(violation.path())
-                    .filter(object -> present.read(
-                                    PathResolver.resolve(model, object).id())
-                            .isEmpty())
+                    .filter(this::isNew)
                     .ifPresent(object -> offenders.putIfAbsent(object, violation));
         }
         return offenders;
@@ -108,13 +118,15 @@ final class DiscoveryFilter {
     }
 
     private NormalizedNode without(NormalizedNode configuration, Map<Path, Violation> offenders) {
-        Instance root = Instance.root(model);
+offenders.forEach((object, violation) -> { if (!discovery.standIns().containsKey(object)) { leftOut.add(violation); } });
+return delete(configuration, offenders.keySet());
+}
+
+private NormalizedNode delete(NormalizedNode configuration, Collection<Path> objects) {
+Instance root = Instance.root(model);
         var draft = new TreeDraft(model.newOperationalTree().takeSnapshot().newModification());
         TreeEdits.put(draft, model, root, configuration);
-        offenders.forEach((object, violation) -> {
-            TreeEdits.delete(draft, PathResolver.resolve(model, object));
-            leftOut.add(violation);
-        });
+        objects.forEach(object -> TreeEdits.delete(draft, PathResolver.resolve(model, object)));
         return TreeEdits.after(draft.finish()).readNode(root.id()).orElseThrow();
     }
 }

@@ -137,7 +137,10 @@ public final class DriftWatch implements Controller {
         DeviceConfiguration.prepareImport(json, backend);
     }
 
-    /** An adapter may take now what it has refused, and differ less. */
+    /** How far an import from an adapter is; empty for a device. */
+public String importProgress() { return DeviceConfiguration.progress(backend); }
+
+/** An adapter may take now what it has refused, and differ less. */
     public void imported() {
         if (backend.inspection().isPresent()) {
             backlog.signal();
