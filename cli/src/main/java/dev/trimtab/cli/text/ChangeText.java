@@ -102,7 +102,8 @@ public final class ChangeText {
     }
 
     /** {@code acme: revision 3, applied}. */
-    private static String target(JsonNode target) {
+    /** What has become of a transaction at one target. */
+public static String target(JsonNode target) {
         String revision = Plain.of(target.path("revision"));
         String line = Plain.of(target.path("target")) + (revision.isEmpty() ? "" : ": revision " + revision);
         String status = Plain.of(target.path("status"));

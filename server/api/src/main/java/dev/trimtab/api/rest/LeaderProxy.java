@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest;
 
+import java.net.URI;
+import java.util.regex.Pattern;
 import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.api.rest.http.JettyProblems;
 import dev.trimtab.store.node.ClusterTls;
@@ -37,7 +39,8 @@ final class LeaderProxy extends ProxyHandler {
     /** How long a former leader has to answer. One that is paused or cut off never does. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Pattern IMPORT = Pattern.compile("/api/v1/targets/[^/]+/import");
+private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /** Each stream of events and each request that waits for a backend has one. */
     private static final int CONNECTIONS_MAX = 4096;
 
@@ -114,7 +117,10 @@ final class LeaderProxy extends ProxyHandler {
                 .method(request.getMethod())
                 .path(uri.getPathQuery())
                 .onRequestBegin(_ -> request.setAttribute(IS_SENT, true));
-        underWay.put(forwarded, leader);
+        if (IMPORT.matcher(uri.getPath()).matches()) {
+forwarded.idleTimeout(0, TimeUnit.SECONDS); // it takes as long as the backend is large
+}
+underWay.put(forwarded, leader);
         return forwarded.onComplete(_ -> underWay.remove(forwarded));
     }
 

@@ -637,6 +637,27 @@ paths:
         - {$ref: '#/components/parameters/confirm-within'}
         - *import-backend
       responses: *write
+  /api/v1/targets/{target}/import/progress:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getImportProgress
+      tags: [targets]
+      summary: Read how far an import is
+      parameters:
+        - *import-backend
+      responses:
+        <<: *read-one
+        '200':
+          description: What the backend's adapter is doing for an import.
+          content:
+            application/json:
+              schema:
+                title: ImportProgress
+                type: object
+                required: [progress]
+                properties:
+                  progress: {type: string, description: 'A line for people. Empty if no import is being read, or the backend does not tell.'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/targets/{target}/url:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:

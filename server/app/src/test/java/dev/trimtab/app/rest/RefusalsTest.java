@@ -167,6 +167,7 @@ final class RefusalsTest {
         "POST,   /api/v1/targets/acme/drift/correct,               403, 404",
         "POST,   /api/v1/targets/acme/drift/adopt,                 409, 404",
         "GET,    /api/v1/targets/acme/import,                      403, 404",
+        "GET,    /api/v1/targets/acme/import/progress,             403, 404",
         "POST,   /api/v1/targets/acme/import,                      403, 404",
         "GET,    /api/v1/targets/probe/url?path=/things,           404, 404",
         "GET,    /api/v1/targets/acme/references?path=/traffic-class, 200, 404",
