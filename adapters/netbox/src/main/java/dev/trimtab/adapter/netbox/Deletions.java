@@ -29,9 +29,9 @@ final class Deletions {
                 .toList();
     }
 
-    /** Whether it is a manufacturer or role that was found without the tag. No import hands those over, and they are never deleted. */
+    /** Whether it is a manufacturer, role or VRF that was found without the tag. No import hands those over, and they are never deleted. */
     static boolean isOfOthers(Kind kind, Ownership ownership) {
-        return (kind == Kind.MANUFACTURER || kind == Kind.ROLE)
+        return kind.isVocabulary()
                 && ownership
                         .original()
                         .filter(found -> !found.path(Fields.TAGGED).asBoolean())
@@ -47,7 +47,7 @@ final class Deletions {
     }
 
     private static boolean isPortOf(Set<ObjectKey> devices, ObjectKey key) {
-        return Kind.of(key) == Kind.PORT
+        return Kind.CABLED.contains(Kind.of(key))
                 && devices.contains(Kind.DEVICE.key(
                         key.endpoint(), key.name().substring(0, key.name().lastIndexOf(Kind.SEPARATOR))));
     }

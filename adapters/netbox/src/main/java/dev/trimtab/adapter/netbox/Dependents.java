@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -10,18 +11,17 @@ import java.util.stream.Stream;
 
 /** Knows what NetBox deletes or changes along with an object, and refuses a deletion that would reach an object outside the change. */
 final class Dependents {
-    /** Parts of a device or machine that the adapter never makes. NetBox counts them in the object. */
-    private static final Pattern PARTS = Pattern.compile(
-            "(console_(server_)?port|power_port|power_outlet|front_port|rear_port|device_bay|module_bay|inventory_item|virtual_disk"
-                    + "|cooling_\\w+)_count|count_fhrp_groups|l2vpn_termination|wireless_link|parent_device");
+    /** What belongs to an object, and what neither the adapter nor a template makes. NetBox counts it in the object. */
+private static final Pattern PARTS = Pattern.compile("virtual_disk_count|count_fhrp_groups|l2vpn_termination|wireless_link|parent_device");
 
     private static final String CONFIG_CONTEXTS = "extras/config-contexts/";
     private static final String TUNNEL_ENDS = "vpn/tunnel-terminations/";
     /** A device or machine of the target may lose its own address: the deletion's effect says so. */
-    private static final Set<String> OWN_ADDRESS = Set.of("primary_ip4_id", "oob_ip_id");
+    private static final Set<String> OWN_ADDRESS = Set.of("primary_ip4_id", "primary_ip6_id", "oob_ip_id");
 
     private final NetBoxApi api;
     private final Set<String> changed;
+private final DeviceParts parts;
 
     /** @param isSingle whether the filter takes only one value */
     private record Query(String path, String filter, boolean isSingle) {
@@ -34,6 +34,7 @@ final class Dependents {
     Dependents(NetBoxApi api, Set<String> changed) {
         this.changed = changed;
         this.api = api;
+this.parts = new DeviceParts(api, changed);
     }
 
     private static List<Query> queries(Kind kind) {
@@ -79,7 +80,8 @@ final class Dependents {
                                 TUNNEL_ENDS,
                                 "circuits/virtual-circuit-terminations/"),
                         by(Kind.PORT.path(), "parent_id", "bridge_id", "lag_id"));
-            case MACHINE -> of("virtual_machine_id", Kind.MACHINE_INTERFACE.path(), "ipam/services/");
+            case FRONT_PORT, REAR_PORT -> of(kind.cableFilter(), Kind.CABLE.path());
+case MACHINE -> of("virtual_machine_id", Kind.MACHINE_INTERFACE.path(), "ipam/services/");
             case MACHINE_INTERFACE ->
                 both(
                         of("vminterface_id", Kind.ADDRESS.path(), Kind.MAC.path(), TUNNEL_ENDS),
@@ -90,12 +92,16 @@ final class Dependents {
                         new Query(Kind.ADDRESS.path(), "nat_inside_id"),
                         new Query("ipam/services/", "ip_address_id"),
                         new Query(Kind.DEVICE.path(), "primary_ip4_id"),
-                        new Query(Kind.DEVICE.path(), "oob_ip_id"),
+                        new Query(Kind.DEVICE.path(), "primary_ip6_id"),
+new Query(Kind.MACHINE.path(), "primary_ip6_id"),
+new Query("dcim/virtual-device-contexts/", "primary_ip6_id"),
+new Query(Kind.DEVICE.path(), "oob_ip_id"),
                         new Query(Kind.MACHINE.path(), "primary_ip4_id"),
                         new Query("dcim/virtual-device-contexts/", "primary_ip4_id"));
             case TENANT -> of("tenant_id", CONFIG_CONTEXTS);
             case DEVICE_TYPE -> of("device_type_id", CONFIG_CONTEXTS);
-            case MANUFACTURER, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();
+            case VRF -> of("vrf_id", Kind.PORT.path(), Kind.MACHINE_INTERFACE.path());
+case MANUFACTURER, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();
         };
     }
 
@@ -121,7 +127,11 @@ final class Dependents {
                 }
             }
         }
-        for (Query query : queries(kind)) {
+        for (JsonNode object : kind == Kind.DEVICE || kind == Kind.REAR_PORT ? doomed : List.<JsonNode>of()) {
+Optional<String> part = kind == Kind.DEVICE ? parts.foreign(object) : parts.foreignFrontPort(object);
+if (part.isPresent()) { throw refusal(kind, List.of(object), part.get()); }
+}
+for (Query query : queries(kind)) {
             for (List<JsonNode> some :
                     query.isSingle() ? doomed.stream().map(List::of).toList() : List.of(doomed)) {
                 for (JsonNode dependent : api.list(
@@ -131,7 +141,7 @@ final class Dependents {
                     String place = NetBoxApi.place(query.path(), dependent);
                     boolean isOwnPort = kind == Kind.DEVICE
                             && query.path().equals(Kind.PORT.path())
-                            && Port.of(dependent).isPresent(); // NetBox may have made it from a template
+                            && (Port.isHardware(dependent) || parts.isTemplated(doomed, dependent));
                     boolean isOwnHost = OWN_ADDRESS.contains(query.filter())
                             && List.of(Kind.DEVICE.path(), Kind.MACHINE.path()).contains(query.path());
                     if (!api.isTagged(dependent) || !(isOwnPort || isOwnHost || changed.contains(place))) {

@@ -1,5 +1,9 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.Path;
@@ -51,7 +55,13 @@ record Entry(ObjectNode json, Path path) {
         return set(leaf, Item.plain(object, field));
     }
 
-    Entry described(JsonNode object) {
+    /** Keeps NetBox's name, if the key is another. */
+Entry displayed(String name) { return name.equals(text("name")) ? this : set("display-name", TextNode.valueOf(name)); }
+
+/** The keys of a list. The set may be changed. */
+Set<String> keys(String list) { return list(list).map(entry -> entry.text("name")).collect(Collectors.toCollection(HashSet::new)); }
+
+Entry described(JsonNode object) {
         return copy("description", object, "description");
     }
 }

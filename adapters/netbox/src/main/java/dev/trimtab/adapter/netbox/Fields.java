@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.netbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -34,7 +35,8 @@ final class Fields {
                     .arrayNode()
                     .addAll(value.valueStream().map(Fields::flat).toList());
         }
-        if (value.has("object_id")) {
+        if (value.has("rear_port")) { return value; }
+if (value.has("object_id")) {
             return termination(value.path("object_type").asText(), value.path("object_id"));
         }
         JsonNode plain = value.isObject() ? value.path(value.has("value") ? "value" : "id") : value;
@@ -72,7 +74,9 @@ final class Fields {
         if (value.isArray()) {
             return JsonNodeFactory.instance.arrayNode();
         }
-        return value.isTextual() ? TextNode.valueOf("") : NullNode.getInstance();
+        if (value.isBoolean()) { return BooleanNode.TRUE; // only is_full_depth can become undescribed
+}
+return value.isTextual() ? TextNode.valueOf("") : NullNode.getInstance();
     }
 
     /** NetBox strips the spaces around a text. */

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -19,11 +21,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to a configuration the sites that NetBox has, with their tenants and device types. It changes no entry that is there, and copies
+ * Adds to a configuration the sites that NetBox has, with their tenants and device types. It changes no value that is there, and copies
  * values as they are: the server judges them by the model. Used once.
  */
 final class Importer {
-    private final NetBoxSettings settings;
+    private static final Set<String> SEPARABLE = Set.of("mac-address", "public-address", "public-ipv6-address", "block", "ipv6-block", "location", "bond");
+
+private final NetBoxSettings settings;
     private final NetBoxApi api;
     private final ClientContext context;
     private final Entry root;
@@ -44,26 +48,47 @@ final class Importer {
         root.list(NetBoxTranslation.SITES)
                 .forEach(entry -> context.identifier(Kind.SITE.key(api.url(), entry.text("name")))
                         .ifPresent(id -> configured.put(id.asLong(), entry)));
-        List<SiteImport> imports = new ArrayList<>();
-        for (JsonNode site : sites) {
-            Optional<Entry> known = Optional.ofNullable(configured.get(NetBoxApi.id(site)))
-                    .or(() ->
-                            root.find(NetBoxTranslation.SITES, site.path("slug").asText()));
-            Entry entry = known.orElseGet(
-                    () -> site(site, tenants.get(site.at("/tenant/id").asLong())));
-            imports.add(new SiteImport(
-                    api, new Finder(api, context), leftOut, entry, NetBoxApi.id(site), known.isPresent()));
-        }
-        deviceTypes(imports);
-        for (SiteImport site : imports) {
-            site.run(root);
-        }
-        return new Discovery(root.json(), leftOut.all(), Set.of("mac-address", "public-address", "block", "location"));
-    }
+        Set<String> organisations = root.keys(NetBoxTranslation.ORGANISATIONS);
+Set<String> taken = root.keys(NetBoxTranslation.SITES);
+Map<String, Entry> bySlug = root.list(NetBoxTranslation.SITES).collect(Collectors.toMap(entry -> entry.json().path("slug").asText(entry.text("name")), entry -> entry, (first, _) -> first));
+List<SiteImport> imports = new ArrayList<>();
+for (JsonNode site : sites.stream().sorted(Comparator.comparing(one -> !Names.SITE.isKey(one.path("slug").asText()))).toList()) {
+api.setProgress("reading the devices of site " + (imports.size() + 1) + " of " + sites.size());
+Optional<Entry> known = Optional.ofNullable(configured.getOrDefault(NetBoxApi.id(site), bySlug.get(site.path("slug").asText())));
+Entry entry = known.orElseGet(() -> site(site, tenants.get(site.at("/tenant/id").asLong()), taken));
+imports.add(new SiteImport(api, new Finder(api, context), new ImportKeys(api, context, known.isPresent()), leftOut, entry, NetBoxApi.id(site)));
+}
+deviceTypes(imports);
+for (Entry organisation : root.list(NetBoxTranslation.ORGANISATIONS).toList()) {
+if (!organisations.contains(organisation.text("name"))) { vrf(organisation, imports); }
+}
+for (int i = 0; i < imports.size(); i++) {
+api.setProgress("reading the networks and cables of site " + (i + 1) + " of " + sites.size());
+imports.get(i).run(root);
+}
+if (settings.importSites().isEmpty()) { withoutSite(); }
+return new Discovery(root.json(), leftOut.all(), SEPARABLE, leftOut.standIns());
+}
 
-    private List<JsonNode> sites() throws BackendException {
+/** A new organisation has the VRF that all prefixes of its sites are in. */
+private void vrf(Entry organisation, List<SiteImport> imports) throws BackendException {
+List<String> vrfs = imports.stream().filter(site -> site.entry().text("organisation").equals(organisation.text("name"))).flatMap(site -> site.vrfs().stream()).distinct().toList();
+if (vrfs.size() == 1 && !vrfs.getFirst().isEmpty() && api.list(Kind.VRF.path(), "name", vrfs).size() == 1) { organisation.json().put("vrf", vrfs.getFirst()); }
+}
+
+private void withoutSite() throws BackendException {
+for (Kind kind : List.of(Kind.MACHINE, Kind.PREFIX)) {
+for (JsonNode object : api.all(kind.path(), NetBoxApi.parameter("fields", "id,display,site,scope_type"))) {
+if (!object.hasNonNull("site") && !object.path("scope_type").asText("").matches("dcim\\.(site|location)")) {
+leftOut.add(Path.ROOT, kind, object, "mandatory", "It belongs to no site");
+}
+}
+}
+}
+
+private List<JsonNode> sites() throws BackendException {
         if (settings.importSites().isEmpty()) {
-            return api.all(Kind.SITE.path());
+            return api.all(Kind.SITE.path(), "");
         }
         List<JsonNode> sites = api.list(Kind.SITE.path(), "slug", settings.importSites());
         for (String slug : settings.importSites()) {
@@ -82,25 +107,24 @@ final class Importer {
                 .toList();
     }
 
-    private Entry site(JsonNode site, @Nullable JsonNode tenant) {
+    private Entry site(JsonNode site, @Nullable JsonNode tenant, Set<String> taken) {
         String organisation = tenant == null
                 ? NetBoxTranslation.NO_TENANT
                 : tenant.path("slug").asText();
         if (root.find(NetBoxTranslation.ORGANISATIONS, organisation).isEmpty()) {
             Entry entry = tenant == null
                     ? root.add(NetBoxTranslation.ORGANISATIONS, organisation)
-                    : named(NetBoxTranslation.ORGANISATIONS, tenant);
+                    : named(NetBoxTranslation.ORGANISATIONS, organisation, tenant);
             entry.json().put("domain", settings.importDomain());
         }
-        return named(NetBoxTranslation.SITES, site)
+        String slug = site.path("slug").asText();
+String key = Names.SITE.free(slug, taken);
+return named(NetBoxTranslation.SITES, key, site).set("slug", key.equals(slug) ? null : site.path("slug"))
                 .set("organisation", TextNode.valueOf(organisation))
                 .copy("location", site, "physical_address");
     }
 
-    private Entry named(String list, JsonNode object) {
-        Entry entry = root.add(list, object.path("slug").asText()).described(object);
-        return object.path("name").equals(object.path("slug")) ? entry : entry.copy("display-name", object, "name");
-    }
+    private Entry named(String list, String key, JsonNode object) { return root.add(list, key).described(object).displayed(object.path("name").asText()); }
 
     private void deviceTypes(List<SiteImport> sites) throws BackendException {
         Map<String, List<Set<Port>>> devices = new TreeMap<>();
@@ -120,23 +144,17 @@ final class Importer {
                     .copy("part-number", type, "part_number")
                     .copy("height", type, "u_height")
                     .described(type);
-            for (Port port : usualPorts(devices.getOrDefault(slug, List.of()))) {
-                entry.add("interface", port.name())
-                        .json()
-                        .put("type", port.type())
-                        .put("management-only", port.isManagementOnly());
-            }
-        }
-    }
+            if (!type.path("is_full_depth").asBoolean(true)) { entry.json().put("full-depth", false); }
+Port.addAll(entry, commonPorts(devices.getOrDefault(slug, List.of())), new HashSet<>());
+}
+}
 
-    /** In the model, all devices of a type have the same ports. These are the ones with which the most devices and ports can be taken. */
-    private static Set<Port> usualPorts(List<Set<Port>> devices) {
-        return devices.stream()
-                .distinct()
-                .max(Comparator.comparingLong(ports -> (ports.size() + 1)
-                        * devices.stream()
-                                .filter(other -> other.containsAll(ports))
-                                .count()))
-                .orElse(Set.of());
-    }
+/** A type has the ports that all its devices have. Their other ports are their own. */
+private static Set<Port> commonPorts(List<Set<Port>> devices) {
+Set<Port> common = new LinkedHashSet<>(devices.isEmpty() ? Set.of() : devices.getFirst());
+devices.forEach(common::retainAll);
+Set<String> rear = common.stream().filter(port -> port.kind() == Kind.REAR_PORT).map(Port::name).collect(Collectors.toSet());
+common.removeIf(port -> !port.rearPort().isEmpty() && !rear.contains(port.rearPort()));
+return common;
+}
 }

@@ -14,21 +14,23 @@ enum Kind {
     TENANT("tenant", "tenancy/tenants/", "slug", "name description"),
     MANUFACTURER("manufacturer", "dcim/manufacturers/", "name", ""),
     ROLE("device role", "dcim/device-roles/", "slug", ""),
-    DEVICE_TYPE("device type", "dcim/device-types/", "slug", "manufacturer model part_number u_height description"),
-    SITE("site", "dcim/sites/", "slug", "name tenant physical_address description"),
+    VRF("VRF", "ipam/vrfs/", "name", ""),
+DEVICE_TYPE("device type", "dcim/device-types/", "slug", "manufacturer model part_number u_height is_full_depth description"),
+SITE("site", "dcim/sites/", "slug", "name tenant physical_address description"),
     RACK("rack", "dcim/racks/", "name", "site u_height description"),
     VLAN("VLAN", "ipam/vlans/", "name", "site vid description"),
-    BLOCK("block", "ipam/prefixes/", "prefix", "scope_type scope_id status"),
-    PREFIX("prefix", "ipam/prefixes/", "prefix", "scope_type scope_id vlan description"),
+    BLOCK("block", "ipam/prefixes/", "prefix", "scope_type scope_id vrf status"),
+    PREFIX("prefix", "ipam/prefixes/", "prefix", "scope_type scope_id vrf vlan description"),
     DEVICE(
             "device",
             "dcim/devices/",
             "name",
             "site device_type role status serial asset_tag rack position face description"),
-    PORT("port", "dcim/interfaces/", "name", "device type mgmt_only parent untagged_vlan description"),
+    PORT("port", "dcim/interfaces/", "name", "device type mgmt_only parent lag untagged_vlan description"),
     SUBINTERFACE("virtual interface", "dcim/interfaces/", "name", "device type parent tagged_vlans description"),
-    MACHINE(
-            "virtual machine",
+    REAR_PORT("rear port", "dcim/rear-ports/", "name", "device type positions description"),
+FRONT_PORT("front port", "dcim/front-ports/", "name", "device type rear_ports description"),
+MACHINE("virtual machine",
             "virtualization/virtual-machines/",
             "name",
             "site device status vcpus memory disk description"),
@@ -41,7 +43,7 @@ enum Kind {
             "IP address",
             "ipam/ip-addresses/",
             "address",
-            "assigned_object_type assigned_object_id dns_name description"),
+            "assigned_object_type assigned_object_id vrf dns_name description"),
     CABLE(
             "cable",
             "dcim/cables/",
@@ -51,7 +53,10 @@ enum Kind {
     /** Between the names in a key, such as {@code berlin node1 eno1}. No name of the model has it. */
     static final String SEPARATOR = " ";
 
-    private final String label;
+    /** What a cable can end at. */
+static final List<Kind> CABLED = List.of(PORT, FRONT_PORT, REAR_PORT);
+
+private final String label;
     private final String path;
     private final String nameField;
     private final String otherFields;
@@ -118,29 +123,37 @@ enum Kind {
         return List.of((nameField + " " + otherFields).split(" "));
     }
 
-    /** Null for a kind whose names are unique in all of NetBox. */
+    /** Null for a kind whose names are unique in all of NetBox or in a VRF, and for cables. */
     @Nullable Parent parent() {
         return switch (this) {
-            case TENANT, MANUFACTURER, ROLE, DEVICE_TYPE, SITE, BLOCK, PREFIX, ADDRESS -> null;
+            case TENANT, MANUFACTURER, ROLE, VRF, DEVICE_TYPE, SITE, BLOCK, PREFIX, ADDRESS, CABLE -> null;
             case RACK, VLAN, DEVICE, MACHINE -> new Parent(SITE, 1, "site_id", "/site/id");
-            case PORT, SUBINTERFACE -> new Parent(DEVICE, 2, "device_id", "/device/id");
+            case PORT, SUBINTERFACE, REAR_PORT, FRONT_PORT -> new Parent(DEVICE, 2, "device_id", "/device/id");
             case MACHINE_INTERFACE -> new Parent(MACHINE, 2, "virtual_machine_id", "/virtual_machine/id");
             case MAC -> new Parent(PORT, 3, "interface_id", "/assigned_object_id");
             case MACHINE_MAC -> new Parent(MACHINE_INTERFACE, 3, "vminterface_id", "/assigned_object_id");
-            case CABLE -> new Parent(PORT, 3, "interface_id", "/a_terminations/0/object_id");
+            
         };
     }
 
-    /** The part of an object's key that follows its parent's. A MAC address has none, and a cable has its other end. */
-    String localName(JsonNode object) {
-        String name = object.path(nameField).asText("");
-        if (this == CABLE) {
-            JsonNode end = object.at("/b_terminations/0/object");
-            return end.at("/device/name").asText()
-                    + SEPARATOR
-                    + end.path("name").asText();
-        }
-        return isMac() ? "" : this == ADDRESS ? name.replaceFirst("/.*", "") : name;
+    /** The type of a cable's end at such a port. */
+String objectType() {
+return this == FRONT_PORT ? "dcim.frontport" : this == REAR_PORT ? "dcim.rearport" : "dcim.interface";
+}
+
+/** Lists the cables at such ports. */
+String cableFilter() { return objectType().substring("dcim.".length()) + "_id"; }
+
+/** The name of the VRF that a prefix or address is in; empty for the global table. */
+static String vrfOf(JsonNode object) { return object.at("/vrf/name").asText(""); }
+
+/** The key of a block, prefix or address. */
+ObjectKey keyInVrf(URI netbox, String number, String vrf) { return vrf.isEmpty() ? key(netbox, number) : key(netbox, number, vrf); }
+
+/** NetBox's name for an object inside its parent. A MAC address has none. */
+String localName(JsonNode object) {
+String name = object.path(nameField).asText("").strip();
+return isMac() ? "" : this == ADDRESS ? name.replaceFirst("/.*", "") : name;
     }
 
     /** Whether its key is made of leaves that can change. Those of the other kinds are made of the keys of list entries. */
@@ -160,14 +173,17 @@ enum Kind {
         return this == MAC || this == MACHINE_MAC;
     }
 
-    /** Whether an object of others serves as well: it is only referred to. */
+    /** Whether it is only a name that other objects refer to. */
+boolean isVocabulary() { return this == MANUFACTURER || this == ROLE || this == VRF; }
+
+/** Whether an object of others serves as well: it is only referred to. */
     boolean mayBeForeign() {
-        return this == MANUFACTURER || this == ROLE || this == BLOCK;
+        return isVocabulary() || this == BLOCK;
     }
 
     /** Whether others' objects usually refer to it too. If they still do, it loses its tag and is not deleted. */
     boolean isShared() {
-        return this == TENANT || this == MANUFACTURER || this == ROLE || this == DEVICE_TYPE;
+        return this == TENANT || isVocabulary() || this == DEVICE_TYPE;
     }
 
     @Override

@@ -129,8 +129,7 @@ final class NetBoxBatch implements Batch {
     }
 
     private void find(List<ObjectKey> written) throws BackendException {
-        present.putAll(new Finder(api, context)
-                .find(Stream.of(written, deletes, releases.keySet())
+        present.putAll(Finder.of(api, context, puts).find(Stream.of(written, deletes, releases.keySet())
                         .flatMap(Collection::stream)
                         .toList()));
     }
@@ -154,7 +153,10 @@ final class NetBoxBatch implements Batch {
                 Objects.requireNonNullElse(doomed.remove(Kind.CABLE), List.of())); // their ports may get new ones
         vacate(doomed);
         for (var ofKind : Finder.byKind(puts, WantedObject::key).entrySet()) {
-            putAll(ofKind.getKey(), ofKind.getValue());
+            var members = ofKind.getValue().stream().collect(Collectors.partitioningBy(object -> object.body().path("lag").isObject()));
+for (boolean isInBond : List.of(false, true)) { // a bond is a port too, and its members refer to it
+putAll(ofKind.getKey(), members.getOrDefault(isInBond, List.of()));
+}
         }
         for (var ofKind : doomed.descendingMap().entrySet()) {
             deleteAll(ofKind.getKey(), ofKind.getValue());
@@ -205,11 +207,11 @@ final class NetBoxBatch implements Batch {
             String cidr = Kind.BLOCK.localName(block.body());
             if (Kind.of(block.key()) != Kind.BLOCK
                     || there == null
-                    || Kind.BLOCK.localName(there).equals(cidr)) {
+                    || keyOf(there).equals(block.key())) {
                 continue;
             }
             Optional<JsonNode> theirs = api.list(Kind.BLOCK.path(), "prefix", List.of(cidr)).stream()
-                    .filter(other -> !other.hasNonNull("vrf") && !api.isTagged(other))
+                    .filter(other -> keyOf(other).equals(block.key()) && !api.isTagged(other))
                     .findFirst();
             if (theirs.isPresent() || !isOwn(Kind.BLOCK, there)) {
                 present.compute(block.key(), (_, _) -> theirs.orElse(null));
@@ -220,7 +222,9 @@ final class NetBoxBatch implements Batch {
         }
     }
 
-    /** The objects of these keys that have the tag and are not in {@code seen}, which gets them. One object can have two keys. */
+    private ObjectKey keyOf(JsonNode block) { return Kind.BLOCK.keyInVrf(api.url(), Kind.BLOCK.localName(block), Kind.vrfOf(block)); }
+
+/** The objects of these keys that have the tag and are not in {@code seen}, which gets them. One object can have two keys. */
     private NavigableMap<Kind, List<JsonNode>> leaving(Collection<ObjectKey> keys, Set<String> seen) {
         NavigableMap<Kind, List<JsonNode>> leaving = new TreeMap<>();
         for (ObjectKey key : keys) {
@@ -350,26 +354,27 @@ final class NetBoxBatch implements Batch {
         }
     }
 
-    /** NetBox gives a new device an interface for each template of its type. Our request made them, so they get the tag. */
-    private void tagTemplatedPorts(List<ObjectKey> keys, List<JsonNode> devices) throws BackendException {
-        Map<Long, String> names = new HashMap<>();
-        for (int i = 0; i < devices.size(); i++) {
-            names.put(NetBoxApi.id(devices.get(i)), keys.get(i).name());
-        }
-        List<Write> writes = new Finder(api, context)
-                .children(Kind.PORT, names.keySet(), "").stream()
-                        .map(port -> write(Kind.PORT, port, tagged(body(), "add_tags")))
-                        .toList();
-        for (JsonNode port : api.write("PATCH", Kind.PORT.path(), writes)) {
-            String device =
-                    Objects.requireNonNull(names.get(port.at("/device/id").asLong()));
-            for (Kind kind : List.of(Kind.PORT, Kind.SUBINTERFACE)) {
-                present.put(kind.key(api.url(), device, port.path("name").asText()), port);
-            }
-        }
-    }
+    /** NetBox gives a new device a port for each template of its type. Our request made them, so they get the tag. */
+private void tagTemplatedPorts(List<ObjectKey> keys, List<JsonNode> devices) throws BackendException {
+Map<Long, String> names = new HashMap<>();
+for (int i = 0; i < devices.size(); i++) { names.put(NetBoxApi.id(devices.get(i)), keys.get(i).name()); }
+List<JsonNode> types = api.list(Kind.DEVICE_TYPE.path(), "id", devices.stream().map(device -> device.at("/device_type/id").asLong()).toList());
+boolean hasPanels = types.stream().anyMatch(type -> type.path("rear_port_template_count").asLong() + type.path("front_port_template_count").asLong() > 0);
+Map<String, JsonNode> made = new HashMap<>();
+for (Kind kind : hasPanels ? Kind.CABLED : List.of(Kind.PORT)) {
+List<Write> writes = new Finder(api, context).children(kind, names.keySet(), "").stream().map(port -> write(kind, port, tagged(body(), "add_tags"))).toList();
+for (JsonNode port : api.write("PATCH", kind.path(), writes)) {
+made.put(kind.path() + names.get(port.at("/device/id").asLong()) + Kind.SEPARATOR + kind.localName(port), port);
+}
+}
+for (WantedObject object : made.isEmpty() ? List.<WantedObject>of() : puts) {
+Kind kind = Kind.of(object.key());
+String device = object.key().name().substring(0, object.key().name().lastIndexOf(Kind.SEPARATOR) + 1);
+Optional.ofNullable(made.get(kind.path() + device + kind.localName(object.body()))).ifPresent(port -> present.put(object.key(), port));
+}
+}
 
-    /** NetBox shows an interface's MAC address only if it is the primary one. */
+/** NetBox shows an interface's MAC address only if it is the primary one. */
     private void makePrimary(Kind interfaces, List<JsonNode> addresses) throws BackendException {
         Map<Long, Long> byInterface = addresses.stream()
                 .collect(Collectors.toMap(

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -69,7 +70,8 @@ final class NetBoxInspector implements Inspector {
     }
 
     private Map<ObjectKey, JsonNode> find(Collection<Item> items) throws BackendException {
-        return new Finder(api, context).find(items.stream().map(Item::key).toList());
+        Map<ObjectKey, JsonNode> bodies = items.stream().collect(Collectors.toMap(Item::key, Item::body));
+return new Finder(api, context, bodies).find(items.stream().map(Item::key).toList());
     }
 
     /** Deleting a device leaves its cables with one end. */
@@ -143,8 +145,11 @@ final class NetBoxInspector implements Inspector {
 
     @Override
     public Discovery discover(TargetId target, JsonNode present) throws BackendException {
-        return new Importer(settings, api, context, present).run();
-    }
+        try { return new Importer(settings, api, context, present).run(); } finally { api.setProgress(""); }
+}
+
+@Override
+public String progress(TargetId target) { return api.progress(); }
 
     /**
      * Only an object that is as the import describes it is handed over, so an import changes nothing in it but the tags. One that is the
@@ -153,7 +158,9 @@ final class NetBoxInspector implements Inspector {
     @Override
     public void prepareImport(TargetId target, Configuration imported) throws BackendException {
         Collection<Item> items = translation.items(imported);
-        Map<ObjectKey, JsonNode> found = find(items);
+Map<ObjectKey, JsonNode> found;
+api.setProgress("comparing " + items.size() + " objects with NetBox");
+try { found = find(items); } finally { api.setProgress(""); }
         List<String> granted = new ArrayList<>();
         Map<Kind, List<JsonNode>> own = new TreeMap<>();
         for (Item item : items) {

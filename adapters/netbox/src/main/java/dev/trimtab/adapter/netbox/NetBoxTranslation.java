@@ -1,8 +1,10 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.Omissions;
@@ -40,13 +42,13 @@ final class NetBoxTranslation implements Translation {
                     "boot",
                     "boot-image",
                     "bmc",
-                    "dhcp",
-                    "gateway")
+                    "dhcp", "dhcp6", "bond-mode", "gateway")
             .always(
                     "It is for allocation and host configuration, not for NetBox.",
-                    "/organisation/address-space",
+                    "/organisation/address-space", "/organisation/ipv6-address-space",
                     "/site/prefix/role")
-            .always("NetBox gets the ports as interfaces of each device of this type.", "/device-type/interface");
+            .always("NetBox has it in the prefixes and addresses of the organisation's sites.", "/organisation/vrf")
+.always("NetBox gets the ports as interfaces of each device of this type.", "/device-type/interface");
 
     private final URI netbox;
 
@@ -73,7 +75,26 @@ final class NetBoxTranslation implements Translation {
         }
     }
 
-    /** The objects of a whole configuration. */
+    /** Says how to mend two sites with one block. Only sites of different organisations can have that. */
+@Override
+public void combine(Combination all) {
+ConfigNode root = all.configuration();
+Map<String, String> vrfs = new HashMap<>();
+root.list(ORGANISATIONS, "name").forEach(one -> vrfs.put(one.key("name"), one.optionalText("vrf").orElse("")));
+Map<String, ConfigNode> owners = new HashMap<>();
+for (ConfigNode site : vrfs.size() < 2 ? List.<ConfigNode>of() : root.list(SITES, "name")) {
+for (String leaf : AddressItems.BLOCKS) {
+String organisation = site.key("organisation");
+ConfigNode other = site.has(leaf) ? owners.putIfAbsent(site.key(leaf) + " " + vrfs.get(organisation), site) : null;
+if (other != null) {
+all.refuse(netbox, new UntranslatableException(site.path().child(leaf), site.key(leaf), "the site " + other.key("name")
++ " has the same block, and NetBox has a prefix once in each VRF; set /organisation[name=" + organisation + "]/vrf"));
+}
+}
+}
+}
+
+/** The objects of a whole configuration. */
     Collection<Item> items(Configuration configuration) throws BackendRefusedException {
         ConfigNode root = ConfigNode.root(configuration.json());
         Map<ObjectKey, Item> items = new TreeMap<>();
@@ -117,19 +138,13 @@ final class NetBoxTranslation implements Translation {
 
     private List<Item> deviceType(ConfigNode type) throws UntranslatableException {
         Function<String, ObjectKey> manufacturers = name -> Kind.MANUFACTURER.key(netbox, name.strip());
-        return List.of(
-                vocabulary(
-                        manufacturers.apply(type.text("manufacturer")),
-                        type.path().child("manufacturer")),
-                new Item(Kind.DEVICE_TYPE.key(netbox, type.key("name")), type)
-                        .reference("manufacturer", type, "manufacturer", manufacturers, "name")
-                        .text("model", type, "model")
-                        .text("part_number", type, "part-number")
-                        .nullable("u_height", type, "height")
-                        .described(type));
+        Item item = new Item(Kind.DEVICE_TYPE.key(netbox, type.key("name")), type)
+.reference("manufacturer", type, "manufacturer", manufacturers, "name").text("model", type, "model").text("part_number", type, "part-number").units("u_height", type, "height").described(type);
+if (type.has("full-depth")) { item.nullable("is_full_depth", type, "full-depth"); }
+return List.of(vocabulary(manufacturers.apply(type.text("manufacturer")), type.path().child("manufacturer")), item);
     }
 
-    /** A manufacturer or a role. All parts that name it ask for the same object. */
+    /** A manufacturer, role or VRF. All parts that name it ask for the same object. */
     static Item vocabulary(ObjectKey key, Path leaf) {
         return new Item(key, Path.ROOT, leaf).implied().fixed(Kind.of(key).nameField(), key.name());
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.netbox;
 
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,7 +23,10 @@ final class Restoration {
     /** No body has it: an interface gets it with its VLAN. */
     private static final String MODE = "mode";
 
-    private final NetBoxApi api;
+    /** To remove their leaves is to leave the bond or the VRF, and to be of full depth. */
+private static final Set<String> CLEARED = Set.of("lag", "vrf", "is_full_depth");
+
+private final NetBoxApi api;
     private final ClientContext context;
     private final ReplacedValues replaced;
     private final Map<Kind, Map<String, JsonNode>> settled = new EnumMap<>(Kind.class);
@@ -55,7 +59,8 @@ final class Restoration {
         ObjectNode kept = replaced.of(place);
         for (var held : Fields.flat(kind, there).properties()) {
             String field = held.getKey();
-            if (body.has(field)) {
+            if (CLEARED.contains(field)) { continue; }
+if (body.has(field)) {
                 if (!before.has(field)) {
                     kept.putIfAbsent(field, held.getValue());
                 }

@@ -22,8 +22,11 @@ final class TaggedObjects {
             if (kind == Kind.BLOCK || kind == Kind.PORT || kind == Kind.MACHINE_MAC) {
                 continue; // another kind has the same collection
             }
-            for (JsonNode object : api.list(kind.path(), "tag", List.of(api.tag()), FIELDS)) {
-                boolean isPort = kind == Kind.SUBINTERFACE && Port.of(object).isPresent();
+            if (Kind.CABLED.contains(kind) || (kind == Kind.VRF && context.accepted(kind.objectKind(), api.url()).isEmpty())) {
+continue; // the token need not be able to view these
+}
+for (JsonNode object : api.list(kind.path(), "tag", List.of(api.tag()), FIELDS)) {
+                boolean isPort = kind == Kind.SUBINTERFACE && Port.isHardware(object);
                 if (api.isTagged(object)
                         && !isPort
                         && kind.keysInLedger(context, api.url(), object).isEmpty()) {

@@ -68,7 +68,7 @@ final class Vacancies {
         for (WantedObject object : puts(Kind.DEVICE)) {
             ObjectNode vacated = fields();
             if (accepted.containsKey(object.key())) {
-                if (Stream.of("position", "rack", "device_type").anyMatch(field -> sets(object, field))) {
+                if (Stream.of("position", "face", "rack", "device_type").anyMatch(field -> sets(object, field))) {
                     vacated.putNull("position");
                 }
                 if (sets(object, "asset_tag")) {
@@ -100,9 +100,10 @@ final class Vacancies {
         }
     }
 
-    /** A place of the object's own in 240.0.0.0/4, which RFC 1112 reserves. */
+    /** A place of the object's own in 240.0.0.0/4, which RFC 1112 reserves, or in 100::/64 (RFC 6666). */
     private static ObjectNode reserved(Kind kind, JsonNode object) {
         long id = NetBoxApi.id(object);
+if (kind.localName(object).contains(":")) { return fields().put(kind.nameField(), "100::%x:%x/128".formatted(id >> 16 & 0xffff, id & 0xffff)); }
         return fields().put(
                         kind.nameField(),
                         "%d.%d.%d.%d/32".formatted(240 + (id >> 24 & 7), id >> 16 & 255, id >> 8 & 255, id & 255));
@@ -110,12 +111,12 @@ final class Vacancies {
 
     /** A port that another cable gets. */
     private void cables() {
-        Map<Long, ObjectKey> taken = new HashMap<>();
+        Map<String, ObjectKey> taken = new HashMap<>();
         for (WantedObject cable : puts(Kind.CABLE)) {
             ports(cable.body()).forEach(port -> {
                 ObjectKey key = Kind.referredTo(port, cable.key().endpoint());
                 if (key != null) {
-                    context.identifier(key).ifPresent(id -> taken.put(id.asLong(), cable.key()));
+                    context.identifier(key).ifPresent(id -> taken.put(CableItems.place(Fields.termination(Kind.of(key).objectType(), id)), cable.key()));
                 }
             });
         }
@@ -128,7 +129,7 @@ final class Vacancies {
                         && there.path(end)
                                 .valueStream()
                                 .map(termination ->
-                                        taken.get(termination.path("object_id").asLong()))
+                                        taken.get(CableItems.place(termination)))
                                 .anyMatch(taker -> taker != null && !taker.equals(cable.key()))) {
                     vacated.putArray(end);
                 }

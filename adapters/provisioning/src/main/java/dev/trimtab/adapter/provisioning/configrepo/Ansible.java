@@ -67,7 +67,7 @@ final class Ansible {
     private static ObjectNode variables(Site site) {
         ObjectNode variables = Members.object();
         ObjectNode facts = variables.putObject("site").put("domain", site.domain());
-        Members.copy(site.node(), facts, "name", "display-name", "description", "organisation", "location", "block");
+        Members.copy(site.node(), facts, "name", "display-name", "description", "organisation", "location", "block", "ipv6-block");
         facts.set("dns_forwarders", Members.array(site.services().texts("dns-forwarder")));
         facts.set("ntp_servers", Members.array(site.services().texts("ntp-server")));
         ObjectNode vlans = facts.putObject("vlans");
@@ -88,13 +88,13 @@ final class Ansible {
         ObjectNode variables = Members.object().put("ansible_host", host.sshHost());
         ObjectNode facts =
                 variables.putObject("machine").put("fqdn", host.fullName()).put("role", host.role());
-        Members.copy(host.node(), facts, "description", "deployment", "status", "type");
+        Members.copy(host.node(), facts, "display-name", "description", "deployment", "status", "type");
         host.type().ifPresent(type -> Members.copy(type, facts, "manufacturer", "model"));
         Members.copy(host.node(), facts, "serial-number", "asset-tag", "rack", "position", "face");
         Members.copy(host.node(), facts, "device", "cpus", "memory", "disk");
         ObjectNode interfaces = facts.putObject("interfaces");
         for (Interface each : host.interfaces()) {
-            ObjectNode entry = Members.copy(each.node(), interfaces.putObject(each.name()), "description", "parent");
+            ObjectNode entry = Members.copy(each.node(), interfaces.putObject(each.name()), "description", "type", "parent", "bond", "bond-mode");
             each.mac().ifPresent(mac -> entry.put("mac_address", mac));
             each.vlan().ifPresent(id -> entry.put("vlan", id));
             if (each.isBmc()) {
@@ -103,9 +103,10 @@ final class Ansible {
             if (each.usesDhcp()) {
                 entry.put("dhcp", true);
             }
-            ArrayNode addresses = entry.putArray("addresses");
+            if (each.usesDhcp6()) { entry.put("dhcp6", true); }
+ArrayNode addresses = entry.putArray("addresses");
             each.addresses().forEach(address -> addresses.add(address.withLength()));
-            each.publicAddress().ifPresent(address -> addresses.add(address.withLength()));
+            each.publicAddresses().forEach(address -> addresses.add(address.withLength()));
         }
         return variables;
     }

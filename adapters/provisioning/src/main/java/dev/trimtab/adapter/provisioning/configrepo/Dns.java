@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A site's zones: its own, one for each prefix that names one, and a reverse zone for each /24 with named addresses. */
+/** A site's zones: its own, one for each prefix that names one, and a reverse zone for each /24 and /64 with named addresses. */
 final class Dns {
     private static final int NAME_LENGTH_MAX = 253;
 
@@ -36,13 +36,14 @@ final class Dns {
         String server = site.managementServer().map(Host::fullName).orElse("localhost");
         dns.addZones(site, server);
         for (Host host : site.hosts()) {
-            host.ip().ifPresent(ip -> dns.add(host.fullName(), "A", ip));
+            host.ips().forEach(ip -> dns.add(host.fullName(), type(ip), ip));
             host.interfaces().stream()
                     .sorted(Comparator.comparing(Interface::isBmc))
                     .forEach(each -> dns.addInterface(host, each));
         }
         for (ConfigNode reservation : site.node().list("reservation", "name")) {
-            Optional<String> zone = site.prefix(reservation).zone();
+            if (reservation.subtree("external").asBoolean() || reservation.has("last")) { continue; }
+Optional<String> zone = site.prefix(reservation).zone();
             if (zone.isPresent()
                     && !dns.addAddress(reservation.key("name") + "." + zone.get(), reservation.text("ip"))) {
                 reservation.notSent("It has no DNS name: a host has the same name in this zone.");
@@ -74,7 +75,7 @@ final class Dns {
             String parent = zoneOf(parent(child));
             addTo(parent, child, "NS", server + ".");
             if (("." + server).endsWith("." + child)) {
-                site.managementServer().flatMap(Host::ip).ifPresent(ip -> addTo(parent, server, "A", ip)); // glue
+                site.managementServer().map(Host::ips).orElse(List.of()).forEach(ip -> addTo(parent, server, type(ip), ip)); // glue
             }
         }
     }
@@ -83,7 +84,7 @@ final class Dns {
     private void addInterface(Host host, Interface each) {
         for (Address address : each.addresses()) {
             if (address.prefix().zone().isEmpty()) {
-                if (host.ip().equals(Optional.of(address.ip()))) {
+                if (host.ips().contains(address.ip())) {
                     addPointer(address.ip(), host.fullName());
                 }
                 continue;
@@ -102,14 +103,19 @@ final class Dns {
         if (name.length() > NAME_LENGTH_MAX || !names.add(name)) {
             return false;
         }
-        add(name, "A", ip);
+        add(name, type(ip), ip);
         addPointer(ip, name);
         return true;
     }
 
-    private void addPointer(String ip, String name) {
-        String reverse = String.join(".", List.of(ip.split("\\.", -1)).reversed()) + ".in-addr.arpa";
-        zones.computeIfAbsent(parent(reverse), _ -> new TreeSet<>());
+    private static String type(String ip) { return Site.Family.IPV6.has(ip) ? "AAAA" : "A"; }
+
+private void addPointer(String ip, String name) {
+boolean isIpv6 = Site.Family.IPV6.has(ip);
+List<String> labels = List.of(isIpv6 ? "%032x".formatted(Site.cidr(ip).first()).split("", 32) : ip.split("\\.", -1)).reversed();
+String top = isIpv6 ? ".ip6.arpa" : ".in-addr.arpa";
+String reverse = String.join(".", labels) + top;
+zones.computeIfAbsent(String.join(".", labels.subList(isIpv6 ? 16 : 1, labels.size())) + top, _ -> new TreeSet<>());
         add(reverse, "PTR", name + ".");
     }
 

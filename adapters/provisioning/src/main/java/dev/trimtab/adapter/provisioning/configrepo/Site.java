@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
+import java.util.HashMap;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.engine.type.IpPrefix;
@@ -12,9 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,15 @@ final class Site {
     private final Map<String, Host> hosts = new TreeMap<>();
     private final @Nullable Host managementServer;
 
-    /** @param zone the full name of its DNS zone */
+    enum Family {
+IPV4, IPV6;
+
+static Family of(String ip) { return ip.contains(":") ? IPV6 : IPV4; }
+
+boolean has(String ip) { return of(ip) == this; }
+}
+
+/** @param zone the full name of its DNS zone */
     record Prefix(
             String name,
             IpPrefix cidr,
@@ -47,20 +54,21 @@ final class Site {
     record PublicAddress(String ip, int length, Optional<String> gateway) {
         String withLength() {
             return ip + "/" + length;
-        }
+}
     }
 
-    /** @param isBmc whether it, or the port that it is on, belongs to the BMC */
+    /**
+ * @param type NetBox's name for its kind; empty for a virtual interface on a port, and for that of a virtual machine
+ * @param isBmc whether it, or the port that it is on, belongs to the BMC
+ */
     record Interface(
             ConfigNode node,
-            String name,
-            Optional<String> parent,
+            String name, String type, Optional<String> parent,
             Optional<String> mac,
             Optional<Integer> vlan,
             boolean isBmc,
             boolean usesDhcp,
-            Optional<PublicAddress> publicAddress,
-            List<Address> addresses) {}
+            boolean usesDhcp6, List<PublicAddress> publicAddresses, List<Address> addresses) {}
 
     /** @param type empty for a virtual machine */
     record Host(
@@ -77,25 +85,23 @@ final class Site {
             return interfaces.stream().filter(each -> !each.isBmc()).flatMap(each -> each.addresses().stream());
         }
 
-        Optional<Address> mainAddress() {
-            return addresses()
-                    .min(Comparator.comparingInt((Address address) ->
-                                    PREFERRED_ROLES.indexOf(address.prefix().role()))
-                            .thenComparing(address -> address.prefix().cidr().first()));
-        }
+        Optional<Address> mainAddress(Family family) {
+return addresses().filter(address -> family.has(address.ip()))
+.min(Comparator.comparingInt((Address address) -> PREFERRED_ROLES.indexOf(address.prefix().role())).thenComparing(address -> address.prefix().cidr().first()));
+}
 
-        /** The address behind its full name. */
-        Optional<String> ip() {
-            return mainAddress()
-                    .map(Address::ip)
-                    .or(() -> interfaces.stream()
-                            .filter(each -> !each.isBmc())
-                            .flatMap(each -> each.publicAddress().stream())
-                            .map(PublicAddress::ip)
-                            .findFirst());
-        }
+/** The address of one family behind its full name. */
+Optional<String> ip(Family family) {
+return mainAddress(family).map(Address::ip).or(() -> interfaces.stream().filter(each -> !each.isBmc())
+.flatMap(each -> each.publicAddresses().stream()).map(PublicAddress::ip).filter(family::has).findFirst());
+}
 
-        /** Where an installer logs in. */
+/** The addresses behind its full name, IPv4 first. */
+List<String> ips() { return Stream.of(Family.values()).flatMap(family -> ip(family).stream()).toList(); }
+
+Optional<String> ip() { return ips().stream().findFirst(); }
+
+/** Where an installer logs in. */
         String sshHost() {
             return ip().orElse(fullName);
         }
@@ -134,39 +140,46 @@ final class Site {
     }
 
     private void addHost(ConfigNode host, String role, Optional<ConfigNode> type) throws UntranslatableException {
-        Set<String> bmcPorts = type.stream()
-                .flatMap(each -> each.entries("interface", "name").stream())
-                .filter(port -> port.isOn("bmc"))
-                .map(port -> port.key("name"))
-                .collect(Collectors.toSet());
-        List<Interface> interfaces = new ArrayList<>();
+        Map<String, ConfigNode> ports = new HashMap<>();
+type.ifPresent(each -> each.entries("interface", "name").forEach(port -> ports.put(port.key("name"), port)));
+List<Interface> interfaces = new ArrayList<>();
         for (ConfigNode each : host.list("interface", "name")) {
-            List<Address> addresses = new ArrayList<>();
+            ConfigNode kind = ports.getOrDefault(each.key("name"), each);
+if (kind.has("panel-side")) { each.notNeeded("It is a port of a patch panel."); continue; }
+List<Address> addresses = new ArrayList<>();
             for (ConfigNode address : each.list("address", "prefix")) {
                 addresses.add(new Address(prefix(address), address.text("ip")));
             }
             Optional<String> parent = each.optionalText("parent");
             interfaces.add(new Interface(
                     each,
-                    each.key("name"),
-                    parent,
+                    each.key("name"), kind.optionalText("type").orElse(""), parent,
                     each.optionalText("mac-address").map(mac -> mac.toLowerCase(Locale.ROOT)),
                     vlan(each),
-                    bmcPorts.contains(parent.orElse(each.key("name"))),
+                    Optional.ofNullable(ports.get(parent.orElse(each.key("name")))).filter(port -> port.isOn("bmc")).isPresent(),
                     each.isOn("dhcp"),
-                    publicAddress(each.container("public-address")),
+                    each.subtree("dhcp6").asBoolean(), publicAddresses(each),
                     addresses));
         }
         String name = host.key("name");
         hosts.put(name, new Host(host, name, fullName(name, host), role, type, interfaces));
     }
 
-    private static Optional<PublicAddress> publicAddress(ConfigNode address) throws UntranslatableException {
-        return address.has("ip")
-                ? Optional.of(new PublicAddress(
-                        address.text("ip"), cidr(address.text("subnet")).length(), address.optionalText("gateway")))
-                : Optional.empty();
-    }
+    private static List<PublicAddress> publicAddresses(ConfigNode owner) throws UntranslatableException {
+List<PublicAddress> addresses = new ArrayList<>();
+for (String family : List.of("public-address", "public-ipv6-address")) {
+ConfigNode address = owner.container(family);
+if (address.has("ip")) {
+Optional<String> gateway = address.optionalText("gateway");
+if (gateway.equals(address.optionalText("ip"))) { // an earlier release accepted that
+address.notSent("gateway", "It is the interface's own address.");
+gateway = Optional.empty();
+}
+addresses.add(new PublicAddress(address.text("ip"), cidr(address.text("subnet")).length(), gateway));
+}
+}
+return addresses;
+}
 
     private Optional<Integer> vlan(ConfigNode user) throws UntranslatableException {
         return user.has("vlan")
@@ -206,8 +219,10 @@ final class Site {
 
     /** The prefix that an address or a reservation names. */
     Prefix prefix(ConfigNode user) {
-        return Objects.requireNonNull(prefixes.get(user.key("prefix")));
-    }
+        return prefixNamed(user.key("prefix"));
+}
+
+Prefix prefixNamed(String name) { return Objects.requireNonNull(prefixes.get(name)); }
 
     Collection<Host> hosts() {
         return hosts.values();
@@ -234,7 +249,7 @@ final class Site {
                         .filter(address -> address.prefix().equals(prefix))
                         .map(Address::ip)
                         .findFirst()
-                        .or(server::ip))
+                        .or(() -> server.ip(Family.of(prefix.cidr().address()))).or(server::ip))
                 .map(List::of)
                 .orElseGet(() -> services().texts("dns-forwarder"));
     }
