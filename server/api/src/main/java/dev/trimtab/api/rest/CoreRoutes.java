@@ -160,6 +160,7 @@ final class CoreRoutes {
         routes.add(
                 "/api/v1/targets/{target}/actions",
                 Map.of(GET, session.known(actions::list), POST, session.known(actions::post)));
+        routes.get("/api/v1/targets/{target}/import/progress", session.guarded(Action.READ, imports::progress));
         var find = new FindResource(configurations);
         routes.get("/api/v1/targets/{target}/references", session.known(find::references));
         routes.get("/api/v1/search", session.known(find::search));
