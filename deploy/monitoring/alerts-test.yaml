@@ -260,3 +260,14 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 40m
         exp_samples: [{labels: '{alertname="TrimtabLatchHeldBack"}', value: 1}]
+  - name: TrimtabAlarmsNotDelivered
+    interval: 1m
+    input_series:
+      - series: 'trimtab_alarms{target="system",type="delivery-failed",severity="major"}'
+        values: '0x9 1x50'
+    alert_rule_test:
+      - {eval_time: 9m, alertname: TrimtabAlarmsNotDelivered, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="TrimtabAlarmsNotDelivered"}', value: 1}]

@@ -157,3 +157,10 @@ groups:
         annotations:
           summary: 'A value of repository {{ $labels.repository }} is not latched until somebody looks at it.'
           runbook: docs/runbooks.md#trimtablatchheldback
+      - alert: TrimtabAlarmsNotDelivered
+        expr: trimtab_alarms{type="delivery-failed"} > 0 or trimtab_alarms_fresh == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A route of alarms fails, or the alarm list is not fresh.'
+          runbook: docs/runbooks.md#trimtabalarmsnotdelivered

@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +67,9 @@ class BackupScheduleTest {
             assertThat(state.get("last-error").asText()).contains("there is a file at");
             assertThat(state.has("last-success")).isFalse();
             assertThat(server.get("/api/v1/health").get("status").asText()).isEqualTo("degraded");
+            Supplier<List<String>> alarms = () -> server.get("/api/v1/alarms").findValuesAsText("type");
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(alarms.get()).contains("backup-failed"));
         }
     }
 

@@ -85,6 +85,9 @@ public final class BenchMain {
         if (isAsked(names, "telemetry.")) {
             new TelemetryBench(folder).run(name -> isAsked(names, name), show);
         }
+        if (isAsked(names, "alarm.")) {
+            new AlarmBench(folder).run(name -> isAsked(names, name), show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

@@ -27,6 +27,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 
 /** A gNMI client of the bench, on one channel; thread-safe. */
 final class Client implements AutoCloseable {
@@ -106,17 +107,22 @@ final class Client implements AutoCloseable {
 
     /** Subscribes to the changes of one leaf; {@code heard} is called for the sync response and for each update after it. */
     void subscribe(String target, int entry, Runnable heard) {
+        subscribe(target, leaf(entry), _ -> heard.run());
+    }
+
+    /** The same for any path. */
+    void subscribe(String target, String path, Consumer<SubscribeResponse> heard) {
         var list = SubscriptionList.newBuilder()
                 .setPrefix(dev.trimtab.proto.gnmi.Path.newBuilder().setTarget(target))
                 .setUpdatesOnly(true)
                 .addSubscription(Subscription.newBuilder()
-                        .setPath(GnmiPaths.encode(Path.parse(leaf(entry))))
+                        .setPath(GnmiPaths.encode(Path.parse(path)))
                         .setMode(SubscriptionMode.ON_CHANGE));
         gNMIGrpc.newStub(stub.getChannel())
                 .subscribe(new StreamObserver<>() {
                     @Override
                     public void onNext(SubscribeResponse response) {
-                        heard.run();
+                        heard.accept(response);
                     }
 
                     @Override

@@ -11,6 +11,7 @@ import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -29,6 +30,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A backend of any number of targets that accepts everything at once, and notes when it is called. */
 final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
+    /** Begins the only values that it refuses. */
+    static final String REFUSED = "refuse";
+
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int VALUES_A_MESSAGE = 100;
 
@@ -92,6 +96,13 @@ final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
     @Override
     public void set(SetRequest request, StreamObserver<SetResponse> answer) {
         long time = System.nanoTime();
+        if (request.getUpdateList().stream()
+                .anyMatch(update ->
+                        update.getVal().getJsonIetfVal().toStringUtf8().startsWith('"' + REFUSED))) {
+            answer.onError(
+                    Status.INVALID_ARGUMENT.withDescription("it is refused").asException());
+            return;
+        }
         answer.onNext(SetResponse.newBuilder().setPrefix(request.getPrefix()).build());
         answer.onCompleted();
         called.add(request.getPrefix().getTarget());

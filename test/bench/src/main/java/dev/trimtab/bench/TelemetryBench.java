@@ -60,7 +60,7 @@ final class TelemetryBench {
         }
     }
 
-    private static Row row(String name, String workload, double value, String unit, @Nullable Sample times, int most) {
+    static Row row(String name, String workload, double value, String unit, @Nullable Sample times, int most) {
         return new Row(
                 name, workload, value, unit, times, most + " " + unit, value / most, "at most 1.0", value <= most);
     }

@@ -10,8 +10,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 public final class SystemsHealth {
     private static final int REASON_CHARACTERS_MAX = 1024;
     private static final int LEFT_BEHIND_MAX = 100;
+    private static final int ALARMS_MAX = 100;
 
     private final Clock clock;
     private final Consumer<TargetId> onChange;
     private final Optional<String> unverifiable;
     private final Map<TargetId, SortedMap<URI, Health>> targets = new HashMap<>();
     private final Map<TargetId, Map<URI, List<String>>> leftBehind = new HashMap<>();
+    private final Map<TargetId, Map<URI, List<SystemAlarm>>> alarms = new HashMap<>();
 
     /**
      * How one system is.
@@ -99,9 +104,24 @@ public final class SystemsHealth {
                 .sorted()
                 .limit(LEFT_BEHIND_MAX)
                 .toList();
-        List<String> before;
+        replace(leftBehind, target, system, now);
+    }
+
+    /** Says which faults a system has now. Replaces the last call, so one that is left out clears. The worst 100 are shown. */
+    public void alarms(TargetId target, URI system, Collection<SystemAlarm> faults) {
+        Set<String> names = new HashSet<>();
+        List<SystemAlarm> now = faults.stream()
+                .sorted(Comparator.comparing(SystemAlarm::severity).reversed().thenComparing(SystemAlarm::name))
+                .filter(alarm -> names.add(alarm.name()))
+                .limit(ALARMS_MAX)
+                .toList();
+        replace(alarms, target, system, now);
+    }
+
+    private <T> void replace(Map<TargetId, Map<URI, List<T>>> all, TargetId target, URI system, List<T> now) {
+        List<T> before;
         synchronized (this) {
-            Map<URI, List<String>> systems = leftBehind.computeIfAbsent(target, _ -> new HashMap<>());
+            Map<URI, List<T>> systems = all.computeIfAbsent(target, _ -> new HashMap<>());
             before = now.isEmpty() ? systems.remove(system) : systems.put(system, now);
         }
         if (!now.equals(before == null ? List.of() : before)) {
@@ -116,6 +136,7 @@ public final class SystemsHealth {
             var known = targets.get(target);
             changed = known != null && known.remove(system) != null;
             Optional.ofNullable(leftBehind.get(target)).ifPresent(all -> all.remove(system));
+            Optional.ofNullable(alarms.get(target)).ifPresent(all -> all.remove(system));
         }
         if (changed) {
             onChange.accept(target);
@@ -159,6 +180,8 @@ public final class SystemsHealth {
             changed = known != null && known.keySet().retainAll(systems);
             Optional.ofNullable(leftBehind.get(target))
                     .ifPresent(all -> all.keySet().retainAll(systems));
+            Optional.ofNullable(alarms.get(target))
+                    .ifPresent(all -> all.keySet().retainAll(systems));
         }
         if (changed) {
             onChange.accept(target);
@@ -182,6 +205,13 @@ public final class SystemsHealth {
                     .getOrDefault(target, Map.of())
                     .getOrDefault(system, List.of())
                     .forEach(object -> entry.withArrayProperty("left-behind").add(object));
+            alarms.getOrDefault(target, Map.of())
+                    .getOrDefault(system, List.of())
+                    .forEach(alarm -> entry.withArrayProperty("alarm")
+                            .addObject()
+                            .put("name", alarm.name())
+                            .put("severity", alarm.severity().name().toLowerCase(Locale.ROOT))
+                            .put("text", shortened(alarm.text().replaceAll("\\p{Cntrl}", " "))));
         });
         return systems;
     }

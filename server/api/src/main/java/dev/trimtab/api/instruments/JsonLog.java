@@ -25,7 +25,7 @@ import org.slf4j.event.KeyValuePair;
 public final class JsonLog extends EcsEncoder {
     /** The keys whose values are names, paths and numbers. All others may quote a value, and are left out. */
     static final Set<String> WITHOUT_VALUES = Set.of("""
-            adapter address byte bytes cause certificate cluster commit controller core dependency differences edge
+            adapter address alarm byte bytes cause certificate cluster commit controller core count dependency differences edge
             failures file first folder former from index instance issuer kept kind leaves loop member model ms part path
             plugin port principal processor-percent processors reference release repository revision segment stage
             system target targets term tls to transaction user version workflow""".split("\\s+"));

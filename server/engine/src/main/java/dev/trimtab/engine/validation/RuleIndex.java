@@ -4,6 +4,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XPath;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -187,6 +188,10 @@ final class RuleIndex {
     /** What says which values of a leaf are free; null if the model says nothing. */
     @Nullable Pool pool(SchemaNode leaf) {
         return pools.get(leaf);
+    }
+
+    Collection<Pool> pools() {
+        return pools.values();
     }
 
     List<LinkRule> links() {

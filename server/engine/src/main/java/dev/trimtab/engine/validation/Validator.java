@@ -14,6 +14,7 @@ import dev.trimtab.engine.xpath.XSchemaBuilder;
 import dev.trimtab.engine.xpath.XTree;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -186,6 +187,10 @@ public final class Validator {
 
     @Nullable Pool pool(SchemaNode leaf) {
         return index.pool(leaf);
+    }
+
+    Collection<Pool> pools() {
+        return index.pools();
     }
 
     XNode cursor(NormalizedNode root) {

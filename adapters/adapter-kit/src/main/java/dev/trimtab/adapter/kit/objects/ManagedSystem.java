@@ -460,12 +460,23 @@ final class ManagedSystem implements AutoCloseable {
             failure = failure == null ? e : failure;
         }
         failure = failure == null ? readiness(wanted(target).all()) : failure;
+        if (isConcerned && failure == null) {
+            askForAlarms(target);
+        }
         synchronized (assignments) {
             if (isConcerned && !assignments.containsKey(target)) {
                 health.checked(target, address, failure);
             }
         }
         return failure == null && ledgers.of(target).gone(address).isEmpty();
+    }
+
+    private void askForAlarms(TargetId target) {
+        try {
+            health.alarms(target, address, client.alarms(target, address));
+        } catch (BackendException e) {
+            log.atDebug().addKeyValue("reason", e.reason()).log("the system does not tell its faults");
+        }
     }
 
     /** Lists what is left behind of the targets that may use the system, if it is time. Does not hold the lock. */

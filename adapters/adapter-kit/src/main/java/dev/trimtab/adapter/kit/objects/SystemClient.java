@@ -6,6 +6,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -88,6 +89,14 @@ public interface SystemClient extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * The faults that a system has now, as far as they concern a target. Asked after each check that finds the system in sync. One that is
+     * left out clears; after an exception they stay as they are.
+     */
+    default Collection<SystemAlarm> alarms(TargetId target, URI system) throws BackendException {
+        return List.of();
+    }
+
     /** Whether {@link #delete} is called for a kind. Other objects are only forgotten. */
     default boolean canDelete(ObjectKind kind) {
         return kind.isReadable();
@@ -106,11 +115,11 @@ public interface SystemClient extends AutoCloseable {
     Map<ObjectKey, JsonNode> read(URI endpoint, Collection<ObjectKey> keys) throws BackendException;
 
     /** As {@link #read}, for objects that are not in the ledger yet. For a system whose name for an object is in its body, not its key. */
-default Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
-return read(endpoint, objects.stream().map(WantedObject::key).toList());
-}
+    default Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
+        return read(endpoint, objects.stream().map(WantedObject::key).toList());
+    }
 
-/** Whether what a system holds is what it was given. Systems add members of their own and leave out empty ones. */
+    /** Whether what a system holds is what it was given. Systems add members of their own and leave out empty ones. */
     default boolean isHeld(JsonNode sent, JsonNode held) {
         return Holding.isHeld(sent, held);
     }

@@ -211,6 +211,9 @@ public final class StateReport {
                 if (!system.leftBehind().isEmpty()) {
                     leaves.put(SystemHealth.LEFT_BEHIND, system.leftBehind());
                 }
+                if (!system.alarms().isEmpty()) {
+                    leaves.put(SystemHealth.ALARM, system.alarms());
+                }
                 leaves.put("name", system.name());
                 leaves.put("status", system.status().text());
                 edits.add(new Edit.Put(entry(system), json(leaves), null));

@@ -3,6 +3,7 @@ package dev.trimtab.core.southbound.state;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.core.southbound.backend.Backend;
@@ -61,6 +62,7 @@ public final class SystemsBehind implements ReportListener {
                         name,
                         SystemHealth.Status.WAITING,
                         Map.of("reason", "the adapter does not tell any more"),
+                        List.of(),
                         List.of()))
                 .toList());
     }
@@ -72,6 +74,15 @@ public final class SystemsBehind implements ReportListener {
             systems.clear();
         } else if (elements.size() == 2) {
             systems.remove(name);
+        } else if (systems.containsKey(name) && isAlarm(elements.get(2))) {
+            boolean isWhole =
+                    elements.size() == 3 || plain(elements.get(3).name()).equals("name");
+            ObjectNode alarm = alarm(name, elements.get(2));
+            if (isWhole) {
+                leaves(name).withArrayProperty(SystemHealth.ALARM).removeIf(alarm::equals);
+            } else {
+                alarm.remove(plain(elements.get(3).name()));
+            }
         } else if (systems.containsKey(name)) {
             systems.get(name).remove(plain(elements.get(2).name()));
         }
@@ -87,9 +98,35 @@ public final class SystemsBehind implements ReportListener {
                     .forEach(entry -> put(member(entry, "name").asText(), entry));
         } else if (elements.size() == 2) {
             put(name, json(reading.value()));
+        } else if (isAlarm(elements.get(2))) {
+            ObjectNode alarm = alarm(name, elements.get(2));
+            if (elements.size() == 3) {
+                json(reading.value()).forEachEntry((leaf, value) -> alarm.set(plain(leaf), value));
+            } else {
+                alarm.set(plain(elements.get(3).name()), json(reading.value()));
+            }
         } else {
             leaves(name).set(plain(elements.get(2).name()), json(reading.value()));
         }
+    }
+
+    private static boolean isAlarm(PathElement element) {
+        return plain(element.name()).equals(SystemHealth.ALARM)
+                && element.keys().containsKey("name");
+    }
+
+    /** One alarm of a system, which is made if it is new. */
+    private ObjectNode alarm(String system, PathElement entry) {
+        String name = entry.keys().getOrDefault("name", "");
+        ObjectNode leaves = leaves(system);
+        ArrayNode list =
+                leaves.get(SystemHealth.ALARM) instanceof ArrayNode known ? known : leaves.putArray(SystemHealth.ALARM);
+        return list.valueStream()
+                .filter(one -> one.isObject() && member(one, "name").asText().equals(name))
+                .map(ObjectNode.class::cast)
+                .findFirst()
+                .orElseGet(() -> (list.size() < SystemHealth.ALARMS_MAX ? list.addObject() : JSON.createObjectNode())
+                        .put("name", name));
     }
 
     private void put(String name, JsonNode entry) {
@@ -121,7 +158,7 @@ public final class SystemsBehind implements ReportListener {
         return JSON.missingNode();
     }
 
-    private static JsonNode member(JsonNode object, String name) {
+    static JsonNode member(JsonNode object, String name) {
         JsonNode plain = object.path(name);
         return plain.isMissingNode() ? object.path(MODULE + ":" + name) : plain;
     }

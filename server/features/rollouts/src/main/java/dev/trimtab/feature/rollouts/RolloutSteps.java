@@ -12,6 +12,7 @@ import dev.trimtab.workflow.runtime.StepFunction;
 import dev.trimtab.workflow.runtime.StepFunction.Done;
 import dev.trimtab.workflow.runtime.StepFunction.Invocation;
 import dev.trimtab.workflow.runtime.StepFunction.Result;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -90,6 +91,7 @@ public final class RolloutSteps {
         }
         HealthCheck check = check(Set.of());
         return blocked(check)
+                .or(() -> alarmAtStart().map(reason -> await(check.memo(), reason)))
                 .or(() -> closedWindow().map(reason -> await(check.memo(), reason)))
                 .orElseGet(() -> {
                     Set<String> due = new LinkedHashSet<>(rollout.clusters(wave));
@@ -148,9 +150,15 @@ public final class RolloutSteps {
                     wasReady ? memo.put("wasReady", true) : memo,
                     check.waitingFor().get());
         }
-        Instant end = call.memo().has("soakEnds")
+        boolean isSoaking = call.memo().has("soakEnds");
+        Duration soakTime = deployment.policy().soakTime();
+        Instant end = isSoaking
                 ? Instant.parse(call.memo().path("soakEnds").asText())
-                : call.now().plus(deployment.policy().soakTime());
+                : call.now().plus(soakTime);
+        SoakGate gate = soakGate().alarms(end.minus(soakTime)).bounds();
+        if (gate.closed().isPresent()) {
+            return atClosedGate(gate, isSoaking, check);
+        }
         memo.put("wasReady", true).put("soakEnds", end.toString());
         if (call.now().isBefore(end)) {
             return await(memo, "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS));
@@ -159,6 +167,28 @@ public final class RolloutSteps {
         return stale.isEmpty()
                 ? new Done(gate(check.answer()), "")
                 : await(memo, HealthCheck.names(stale) + " to be observed after the soak time");
+    }
+
+    /** What is against the gate stops a soak. Before it begins, or while something is not known, the gate has the time that clusters have. */
+    private Result atClosedGate(SoakGate gate, boolean isSoaking, HealthCheck check) {
+        String reason = gate.closed().orElseThrow();
+        Instant since =
+                Instant.parse(call.memo().path("closedSince").asText(call.now().toString()));
+        if ((isSoaking && gate.broken().isPresent())
+                || !call.now().isBefore(since.plus(deployment.policy().readyTimeout()))) {
+            return new Done(check.answer().put("problem", "the gate is closed: " + reason), "");
+        }
+        return await(check.memo().put("wasReady", true).put("closedSince", since.toString()), "the gate: " + reason);
+    }
+
+    private Optional<String> alarmAtStart() {
+        return call.isDryRun()
+                ? Optional.empty()
+                : soakGate().alarms(call.now()).closed().map(reason -> "the gate: " + reason);
+    }
+
+    private SoakGate soakGate() {
+        return new SoakGate(call, rollout.target(), deployment.policy());
     }
 
     /** The clusters of the wave that count as ready only by an earlier observation. */

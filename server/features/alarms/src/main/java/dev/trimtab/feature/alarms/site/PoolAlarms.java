@@ -1,13 +1,17 @@
 package dev.trimtab.feature.alarms.site;
 
+import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.validation.PoolUse;
 import dev.trimtab.feature.alarms.source.TargetCache;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +24,8 @@ import java.util.function.Supplier;
 /** Pools of addresses that are nearly full: the IP domains of sites, and the prefixes that any model allocates from. */
 public final class PoolAlarms implements AlarmSource {
     private static final AlarmType FULL = new AlarmType("pool-nearly-full", "Enlarge the subnet, or add another one.");
+
+    private static final int LINK_BITS = 2;
 
     private final Targets targets;
     private final Supplier<NetworkSettings> settings;
@@ -49,6 +55,16 @@ public final class PoolAlarms implements AlarmSource {
 
     private static List<Finding> full(TargetView view, int fullAt) {
         List<Finding> full = new ArrayList<>();
+        TargetSnapshot target = view.snapshot();
+        for (PoolUse pool : PoolUse.all(target.served().validator(), target.root())) {
+            // A link between two routers is meant to be full.
+            if (pool.percent() >= fullAt && pool.prefix().bits() - pool.prefix().length() > LINK_BITS) {
+                String text = pool.percent() + " % of the addresses of " + pool.prefix() + " are taken or reserved";
+                full.add(new Finding(FULL.at(Resource.of(target.target(), pool.path())), Severity.WARNING, text)
+                        .mendedAt("/targets/" + target.target() + "?path="
+                                + Urls.encode(pool.path().parent().toString())));
+            }
+        }
         for (Site site : Site.of(view)) {
             Map<String, Set<String>> devices = new HashMap<>();
             site.servedGroups()

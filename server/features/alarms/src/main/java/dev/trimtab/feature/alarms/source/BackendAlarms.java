@@ -37,6 +37,8 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
     private static final AlarmType NOT_VERIFIED = new AlarmType(
             "backend-not-verified", "Check that the server may read the backend, and that both have the same model.");
     private static final AlarmType BEHIND = new AlarmType("backend-behind", "Look at what the backend is waiting for.");
+    private static final AlarmType LEFT_BEHIND = new AlarmType(
+            "objects-left-behind", "Import them, or delete them in the system. Trimtab leaves them alone.");
     private static final AlarmType OF_ADAPTER = new AlarmType(
             "system-fault", "The adapter has found this in a system behind it. See the adapter's manual.");
     /** There is doubt after each new connection, until the backend is compared. */
@@ -53,7 +55,13 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
     @Override
     public List<AlarmType> types() {
         return List.of(
-                AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED, DRIFTED, NOT_VERIFIED, BEHIND, OF_ADAPTER);
+                AlarmType.BACKEND_UNREACHABLE,
+                AlarmType.BACKEND_REFUSED,
+                DRIFTED,
+                NOT_VERIFIED,
+                BEHIND,
+                LEFT_BEHIND,
+                OF_ADAPTER);
     }
 
     @Override
@@ -93,6 +101,8 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
         private final Set<TargetId> unconnected = new HashSet<>();
 
         private final Set<TargetId> unsettled = new HashSet<>();
+        /** The systems that their adapter may not have asked for faults yet. */
+        private final Multimap<TargetId, String> untoldFaults = HashMultimap.create();
         /** Alarms of what is out of reach, and of what is being sent something. */
         private final Set<AlarmId> lasting = new HashSet<>();
 
@@ -107,11 +117,18 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
         }
 
         boolean passes(AlarmId id) {
-            return passing.contains(id) || (unsettled.contains(id.target()) && isUntold(id));
+            boolean isFault = id.type().equals(OF_ADAPTER.name()) || id.type().equals(LEFT_BEHIND.name());
+            return passing.contains(id)
+                    || (isFault && untoldFaults.containsEntry(id.target(), subject(id)))
+                    || (unsettled.contains(id.target()) && isUntold(id));
         }
 
         private boolean isUntold(AlarmId id) {
-            return !told.containsEntry(id.target(), id.qualifier().split(" ", 2)[0]);
+            return !told.containsEntry(id.target(), subject(id));
+        }
+
+        private static String subject(AlarmId id) {
+            return id.qualifier().split(" ", 2)[0];
         }
     }
 
@@ -200,6 +217,16 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                             ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " refuses the configuration", system));
                 case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
                 default -> {}
+            }
+            if (system.at("left-behind").exists()) {
+                findings.raise(new Finding(
+                                LEFT_BEHIND.at(Resource.of(target), id),
+                                Severity.WARNING,
+                                subject + " has objects of Trimtab that the configuration lacks")
+                        .mendedAt(page()));
+            }
+            if (status.equals("waiting")) {
+                unknown.untoldFaults.put(target, id);
             }
             for (DataNode alarm : system.entries("alarm")) {
                 findings.raise(new Finding(

@@ -1,0 +1,179 @@
+package dev.trimtab.bench;
+
+import com.google.common.base.Preconditions;
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.server.ServerProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** How soon an alarm is in the list, what many of them take, and what one that flaps costs. */
+final class AlarmBench {
+    private static final int FAULTS = 200;
+    private static final int STANDING = 10_000;
+    private static final int CLIENTS = 16;
+    private static final int TURNS = 6;
+    private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String CLEARED = "/system/alarms/alarm-list/alarm/is-cleared";
+
+    private final Path folder;
+
+    AlarmBench(Path folder) {
+        this.folder = folder;
+    }
+
+    void run(Predicate<String> isAsked, Consumer<Row> show) {
+        if (isAsked.test("alarm.raise")) {
+            show.accept(raise());
+        }
+        if (isAsked.test("alarm.heap")) {
+            show.accept(heap());
+        }
+        if (isAsked.test("alarm.flap")) {
+            flap(show);
+        }
+    }
+
+    /** From the Set that a backend refuses until a subscriber has the alarm. The commit and the refusal are part of it. */
+    private Row raise() {
+        BlockingQueue<Long> heard = new LinkedBlockingQueue<>();
+        try (var backend = new Receiver(false);
+                ServerProcess server = Processes.server(folder.resolve("raise"));
+                var client = new Client(server)) {
+            SouthBench.connect(client, backend, FAULTS);
+            client.subscribe("system", CLEARED, _ -> heard.add(System.nanoTime()));
+            var _ = next(heard);
+            long[] times = new long[FAULTS];
+            for (int i = 0; i < FAULTS; i++) {
+                long start = System.nanoTime();
+                client.setLeaf("t" + i, 0, Receiver.REFUSED);
+                times[i] = next(heard) - start;
+            }
+            Sample warm = Sample.ofOneByOne(Arrays.copyOfRange(times, FAULTS / 2, FAULTS));
+            return TelemetryBench.row(
+                    "alarm.raise", "refused Set to subscriber, p99", warm.p99().toNanos() / 1e6, "ms", warm, 100);
+        }
+    }
+
+    private static long next(BlockingQueue<Long> heard) {
+        await(() -> !heard.isEmpty());
+        return heard.remove();
+    }
+
+    /** A rule raises an alarm for each of many targets. */
+    private Row heap() {
+        try (ServerProcess server = Processes.server(folder.resolve("heap"));
+                var client = new Client(server);
+                var rest = new Clients(server)) {
+            client.set(
+                    "system",
+                    "/system/targets",
+                    IntStream.range(0, STANDING)
+                            .mapToObj("{\"name\":\"t%d\",\"model\":\"flat\",\"version\":\"1.0.0\"}"::formatted)
+                            .collect(Collectors.joining(",", "{\"target\":[", "]}")));
+            await(() -> rest.rest("GET", "/api/v1/targets?limit=1&filter=state/sync%20%3D%20none", "", "")
+                            .body()
+                            .path("count")
+                            .asInt()
+                    >= STANDING);
+            long before = settledHeap(server, client);
+            client.set(
+                    "system",
+                    "/system/alarms/rule[name=all]",
+                    "{\"model\":\"system\",\"path\":\"/system/targets/target/state/sync\",\"equals\":\"none\"}");
+            await(() -> rest.rest("GET", "/api/v1/alarms?limit=0", "", "")
+                            .body()
+                            .path("total")
+                            .asInt()
+                    == STANDING);
+            return TelemetryBench.row(
+                    "alarm.heap",
+                    STANDING + " raised alarms",
+                    (settledHeap(server, client) - before) / 1e6,
+                    "MB",
+                    null,
+                    20);
+        }
+    }
+
+    /** After small changes have pushed the large ones out of the feed. */
+    private static long settledHeap(ServerProcess server, Client client) {
+        client.addEntries("t0", 0, CLIENTS);
+        var count = new AtomicLong();
+        while (count.get() < 2 * STANDING) {
+            var _ = Load.run(
+                    CLIENTS,
+                    Duration.ZERO,
+                    ROUND,
+                    (entry, _) -> client.setLeaf("t0", entry, "value " + count.incrementAndGet()));
+        }
+        return server.heapBytes();
+    }
+
+    private static void await(BooleanSupplier condition) {
+        Instant deadline = Instant.now().plus(PATIENCE);
+        while (!condition.getAsBoolean()) {
+            Preconditions.checkState(Instant.now().isBefore(deadline), "the server does not get there");
+            LockSupport.parkNanos(100_000_000);
+        }
+    }
+
+    /** One target gets 100 Sets a second. In turns its backend accepts all of them, or refuses every other one. */
+    private void flap(Consumer<Row> show) {
+        var isFlapping = new AtomicBoolean();
+        var count = new AtomicLong();
+        var changes = new AtomicLong(-1); // the subscription's first answer
+        try (var backend = new Receiver(false);
+                ServerProcess server = Processes.server(folder.resolve("flap"));
+                var client = new Client(server);
+                var timer = Executors.newSingleThreadScheduledExecutor()) {
+            SouthBench.connect(client, backend, 1);
+            client.addTarget("other", CLIENTS);
+            client.subscribe("system", CLEARED, _ -> changes.incrementAndGet());
+            var turn = new AtomicLong();
+            var _ = timer.scheduleAtFixedRate(
+                    () -> {
+                        backend.clear();
+                        long number = turn.incrementAndGet();
+                        client.setLeaf(
+                                "t0", 0, (isFlapping.get() && number % 2 == 0 ? Receiver.REFUSED : "accept") + number);
+                    },
+                    0,
+                    10,
+                    TimeUnit.MILLISECONDS);
+            Load.Call set = (entry, _) -> client.setLeaf("other", entry, "value " + count.incrementAndGet());
+            isFlapping.set(true);
+            var _ = Load.run(CLIENTS, ROUND, ROUND, set);
+            double[] rates = new double[2];
+            for (int i = 0; i < 2 * TURNS; i++) {
+                int flaps = (i + 1) / 2 % 2;
+                isFlapping.set(flaps == 1);
+                rates[flaps] += Load.run(CLIENTS, Duration.ZERO, ROUND, set).perSecond();
+            }
+            timer.shutdown();
+            show.accept(TelemetryBench.row(
+                    "alarm.flap",
+                    "fewer Sets of " + CLIENTS + " clients",
+                    Math.max(0, 100 * (1 - rates[1] / rates[0])),
+                    "%",
+                    null,
+                    5));
+            show.accept(TelemetryBench.row(
+                    "alarm.flap.changes", "raised and cleared meanwhile", changes.get(), "times", null, 3));
+        }
+    }
+}
