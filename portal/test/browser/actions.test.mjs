@@ -1,5 +1,7 @@
-// Actions of a model that the portal has never seen. The server has no code for them, so the browser is given their answers.
+// Actions as buttons. The server has no code for those of the model below, so the browser is given their answers.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { after, afterEach, before, describe, it } from 'node:test';
 import { look } from './accessibility.mjs';
 import { Portal } from './server.mjs';
@@ -75,5 +77,26 @@ describe('an action', () => {
     await look(portal, page, 'the output of an action');
     assert.deepEqual(calls, [{ speed: 90, valve: 'inlet' }, { speed: 20, valve: 'inlet' }]);
     await dialog.getByRole('button', { name: 'Close' }).click();
+  });
+
+  it('of a route for alarms sends a test notification', async t => {
+    const received = [];
+    const receiver = createServer((request, answer) => {
+      received.push(request.method);
+      answer.end();
+    }).listen(0, '127.0.0.1');
+    await once(receiver, 'listening');
+    t.after(() => receiver.close());
+    const host = `127.0.0.1:${receiver.address().port}`;
+    const alerting = '/api/v1/targets/system/data?path=/system/alerting';
+    await portal.request('PUT', alerting, { host: [host], route: [{ name: 'night', alertmanager: { url: `http://${host}` } }] });
+    t.after(() => portal.request('DELETE', alerting));
+    const page = await portal.signedIn('targets/system?path=/system/alerting/route[name=night]');
+
+    await page.getByRole('button', { name: 'Test' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Test' }).click();
+
+    await page.getByRole('dialog').getByText('Result').waitFor();
+    assert.ok(received.includes('POST'));
   });
 });

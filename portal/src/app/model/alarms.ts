@@ -18,8 +18,9 @@ export function isSevere(severity: Severity): boolean {
   return severity === 'critical' || severity === 'major';
 }
 
+/** The qualifier `default` is the name of a target's only backend, which nobody has given it. */
 export function whatOf({ type, qualifier }: Alarm): string {
-  return label(withoutModule(type)) + (qualifier ? `: ${qualifier}` : '');
+  return label(withoutModule(type)) + (qualifier && qualifier !== 'default' ? `: ${qualifier}` : '');
 }
 
 /** Its resource as people speak of it, such as "acme / Site berlin". */

@@ -55,26 +55,26 @@ class PolicyAuthorizerTest {
         return decide(POLICY, groups, "someone", action, target);
     }
 
-    /** Letters: r read, w write, s subscribe, b rollback, a admin, u audit, v reveal; small for part of the target, capital for all of it. */
+    /** Letters: r read, w write, s subscribe, b rollback, a admin, u audit, v reveal, c call; small for part of the target, capital for all of it. */
     @ParameterizedTest(name = "groups: {0}")
     @CsvSource({
         // groups,                             acme,   other,  system
-        "administrator,                         RWSBAV, RWSBAV, RWSBAUV",
-        "enterprise-administrator,              RWSBAV, RWSBAV, ''",
-        "operator,                              RWSB,   RWSB,   RwS",
+        "administrator,                         RWSBAVC,RWSBAVC,RWSBAUVC",
+        "enterprise-administrator,              RWSBAVC,RWSBAVC,''",
+        "operator,                              RWSBC,  RWSBC,  RwSc",
         "reader,                                rs,     rs,     RS",
         "auditor,                               rs,     rs,     RSU",
         "reader subscriber-data,                RS,     RS,     RS",
-        "administrator@acme,                    RWSBAV, '',     rs",
-        "enterprise-administrator@acme,         RWSBAV, '',     rs",
-        "operator@acme,                         RWSB,   '',     rs",
+        "administrator@acme,                    RWSBAVC,'',     rs",
+        "enterprise-administrator@acme,         RWSBAVC,'',     rs",
+        "operator@acme,                         RWSBC,  '',     rs",
         "reader@acme,                           rs,     '',     rs",
         "auditor@acme,                          rs,     '',     rs",
         "reader@acme subscriber-data,           RS,     '',     rs",
         "reader@acme subscriber-data@acme,      RS,     '',     rs",
         "reader@acme subscriber-data@other,     rs,     '',     rs",
-        "reader operator@acme,                  RWSB,   rs,     RS",
-        "reader@other operator@acme,            RWSB,   rs,     rs",
+        "reader operator@acme,                  RWSBC,  rs,     RS",
+        "reader@other operator@acme,            RWSBC,  rs,     rs",
         "administrator@system,                  '',     '',     rs",
         "subscriber-data,                       '',     '',     ''",
         "subscriber-data@acme,                  '',     '',     ''",
