@@ -122,15 +122,13 @@ final class Helm {
         }
     }
 
-    /** Helm prints the files one after the other, and older versions put nothing between them. */
     private static List<ObjectNode> crds(String printed) throws BackendRefusedException {
         try {
-            return Manifests.read(printed, false).stream()
+            return Manifests.read(Manifests.separated(printed)).stream()
                     .filter(object -> object.path("kind").asText().equals(CRD.kind()))
                     .toList();
         } catch (YamlEngineException | IllegalArgumentException e) {
-            throw new BackendRefusedException(
-                    "the chart's CRDs cannot be read; each file in crds has to begin with '---': " + e.getMessage());
+            throw new BackendRefusedException("the chart's CRDs cannot be read:  " + e.getMessage());
         }
     }
 

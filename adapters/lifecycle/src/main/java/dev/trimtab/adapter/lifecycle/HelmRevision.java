@@ -60,7 +60,7 @@ record HelmRevision(
     }
 
     private static List<Workload> workloads(String manifest, String namespace) {
-        return Manifests.read(manifest, true).stream()
+        return Manifests.read(manifest).stream()
                 .flatMap(object -> Workload.of(object, namespace).stream())
                 .toList();
     }
