@@ -11,6 +11,7 @@ import dev.trimtab.core.southbound.backend.ReportListener;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +33,10 @@ public final class SystemsBehind implements ReportListener {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, ObjectNode> systems = new TreeMap<>();
+
+    /** What was made of the entries that have not changed since. News of one system among thousands then reads only that one. */
+    private final Map<String, SystemHealth> read = new HashMap<>();
+
     private final Consumer<List<SystemHealth>> listener;
 
     /** @param listener told of all of them after each change */
@@ -49,7 +54,7 @@ public final class SystemsBehind implements ReportListener {
         gone.forEach(this::remove);
         news.forEach(this::add);
         listener.accept(systems.entrySet().stream()
-                .map(system -> SystemHealth.of(system.getKey(), system.getValue()))
+                .map(system -> read.computeIfAbsent(system.getKey(), name -> SystemHealth.of(name, system.getValue())))
                 .toList());
     }
 
@@ -68,7 +73,9 @@ public final class SystemsBehind implements ReportListener {
     private void remove(Path path) {
         List<PathElement> elements = path.elements();
         String name = elements.size() < 2 ? null : elements.get(1).keys().get("name");
+        read.remove(name);
         if (name == null || name.equals(PathElement.ANY)) {
+            read.clear();
             systems.clear();
         } else if (elements.size() == 2) {
             systems.remove(name);
@@ -98,6 +105,7 @@ public final class SystemsBehind implements ReportListener {
     }
 
     private ObjectNode leaves(String name) {
+        read.remove(name);
         return systems.size() < SYSTEMS_MAX || systems.containsKey(name)
                 ? systems.computeIfAbsent(name, _ -> JSON.createObjectNode())
                 : JSON.createObjectNode();
