@@ -69,6 +69,34 @@ it('shows what is free in each prefix and in the block', () => {
   ]);
 });
 
+it('shows IPv6 prefixes and reserved ranges', () => {
+  const { subnets, freePrefixes } = addressPlanOf({
+    name: 'six',
+    'ipv6-block': '2001:db8::/62',
+    prefix: [{ name: 'lan', cidr: '2001:db8::/64', gateway: 'fe80::1' }],
+    reservation: [
+      { name: 'vip', prefix: 'lan', ip: '2001:db8::3' },
+      { name: 'pool', prefix: 'lan', ip: '2001:db8::1', last: '2001:db8::ff' },
+      { name: 'theirs', ip: '2001:db8:0:1::', last: '2001:db8:0:1:ffff:ffff:ffff:ffff' },
+    ],
+  });
+  assert.deepEqual(
+    subnets[0].ranges.map(({ last, user }) => `${last} ${user ?? 'free'}`),
+    ['2001:db8::2 pool (reserved)', '2001:db8::3 vip (reserved)', '2001:db8::ff pool (reserved)', '2001:db8::ffff:ffff:ffff:ffff free'],
+  );
+  assert.deepEqual(freePrefixes, ['2001:db8:0:2::/63']);
+});
+
+it('counts half units, and a unit with a device on each face once', () => {
+  const panel = { type: 'panel', role: 'panel', rack: 'r1', position: '1.5' };
+  const device = [
+    { ...panel, name: 'a' },
+    { ...panel, name: 'b', face: 'rear' },
+  ];
+  const types = [{ name: 'panel', manufacturer: 'Example', model: 'P', height: '0.5', 'full-depth': false }];
+  assert.equal(racksOf({ ...SITE, device }, types)[0].free, 9.5);
+});
+
 it('counts what is alike', () => {
   assert.deepEqual(
     materialsOf(SITE, TYPES).map(({ count, item }) => `${count} ${item}`),

@@ -1,11 +1,15 @@
 /** A site of the model `provisioning`, arranged for the people who build it. Everything is read with its defaults. */
 
+import { Bounds, boundsOf, compare, isIpv6, numberOf, textOf } from './addresses';
+
 export interface DeviceType {
   name: string;
   manufacturer: string;
   model: string;
   'part-number'?: string;
-  height: number;
+  /** A half unit comes as text. */
+  height: number | string;
+  'full-depth'?: boolean;
 }
 
 interface Host {
@@ -14,11 +18,12 @@ interface Host {
 }
 
 export interface Device extends Host {
+  'display-name'?: string;
   type: string;
   role: string;
   'serial-number'?: string;
   rack?: string;
-  position?: number;
+  position?: number | string;
   face?: string;
 }
 
@@ -36,10 +41,11 @@ export interface Site {
   name: string;
   'display-name'?: string;
   block?: string;
-  rack?: { name: string; height: number }[];
+  'ipv6-block'?: string;
+  rack?: { name: string; height: number; 'display-name'?: string }[];
   vlan?: { name: string; id: number }[];
   prefix?: { name: string; cidr: string; vlan?: string; gateway?: string }[];
-  reservation?: { name: string; prefix: string; ip: string }[];
+  reservation?: { name: string; prefix?: string; ip: string; last?: string }[];
   device?: Device[];
   'virtual-machine'?: Host[];
   cable?: Cable[];
@@ -47,9 +53,12 @@ export interface Site {
 
 export interface Rack {
   name: string;
+  label: string;
   height: number;
+  /** The units that no device takes on either face. */
+  free: number;
   /** From the top down. */
-  mounted: (Device & { position: number; height: number; model: string })[];
+  mounted: (Device & { position: number; height: number; model: string; isHalfDepth: boolean })[];
   /** In the rack, but in no unit. */
   loose: Device[];
 }
@@ -61,16 +70,18 @@ function sorted<T>(all: T[] | undefined, key: (one: T) => string): T[] {
 }
 
 export function racksOf(site: Site, types: DeviceType[]): Rack[] {
-  return sorted(site.rack, rack => rack.name).map(({ name, height }) => {
+  return sorted(site.rack, rack => rack.name).map(({ name, height, 'display-name': label = name }) => {
     const devices = sorted(site.device, device => device.name)
       .filter(device => device.rack === name)
       .map(device => {
         const type = types.find(one => one.name === device.type);
-        return { ...device, position: device.position ?? 0, height: type?.height ?? 1, model: type?.model ?? device.type };
+        const size = { height: Number(type?.height ?? 1), isHalfDepth: type?.['full-depth'] === false };
+        return { ...device, ...size, position: Number(device.position ?? 0), model: type?.model ?? device.type };
       });
     const isMounted = (device: (typeof devices)[number]) => device.position > 0 && device.height > 0;
     const mounted = devices.filter(isMounted).sort((a, b) => b.position - a.position);
-    return { name, height, mounted, loose: devices.filter(device => !isMounted(device)) };
+    const halves = new Set(mounted.flatMap(one => Array.from({ length: 2 * one.height }, (_, half) => 2 * one.position + half)));
+    return { name, label, height, free: height - halves.size / 2, mounted, loose: devices.filter(device => !isMounted(device)) };
   });
 }
 
@@ -99,77 +110,75 @@ export interface Subnet {
 
 export interface AddressPlan {
   subnets: Subnet[];
-  /** What no prefix has of the site's block, as the largest prefixes that fit. */
+  /** What no prefix has of the site's blocks, as the largest prefixes that fit. */
   freePrefixes: string[];
 }
 
 export function addressPlanOf(site: Site): AddressPlan {
-  const prefixes = (site.prefix ?? []).toSorted((a, b) => boundsOf(a.cidr)[0] - boundsOf(b.cidr)[0]);
+  const prefixes = (site.prefix ?? []).toSorted((a, b) => compare(boundsOf(a.cidr)[0], boundsOf(b.cidr)[0]));
   const subnets = prefixes.map(({ name, cidr, vlan, gateway }) => {
-    const [network, broadcast] = boundsOf(cidr);
-    const ends = broadcast - network > 1 ? 1 : 0; // a /31 and a /32 have neither
-    const ranges = rangesOf(network + ends, broadcast - ends, usersOf(site, name, gateway));
+    const [network, end] = boundsOf(cidr);
+    const margin = end - network > 1n ? 1n : 0n; // a link of one or two addresses has no network or broadcast address
+    const [first, last] = [network + margin, isIpv6(network) ? end : end - margin];
+    const ranges = rangesOf(first, last, usersOf(site, name, gateway));
     const free = ranges.reduce((sum, range) => sum + (range.user ? 0 : range.size), 0);
     const id = site.vlan?.find(one => one.name === vlan)?.id;
-    return { name, cidr, vlan: id, size: broadcast - network + 1 - 2 * ends, free, ranges };
+    return { name, cidr, vlan: id, size: Number(last - first + 1n), free, ranges };
   });
-  const taken = prefixes.map(({ cidr }) => boundsOf(cidr));
-  return { subnets, freePrefixes: site.block ? freeIn(boundsOf(site.block), taken) : [] };
+  const reserved = (site.reservation ?? []).filter(one => !one.prefix).map(boundsOfReservation);
+  const taken = [...prefixes.map(({ cidr }) => boundsOf(cidr)), ...reserved];
+  return { subnets, freePrefixes: blocksOf(site).flatMap(block => freeIn(boundsOf(block), taken)) };
 }
 
-type Users = Map<number, Pick<Range, 'user' | 'mac'>>;
+export function blocksOf(site: Site): string[] {
+  return [site.block, site['ipv6-block']].filter(block => block !== undefined);
+}
+
+/** Of two users of an address, the later one is shown. */
+type Users = (Pick<Range, 'user' | 'mac'> & { bounds: Bounds })[];
 
 function usersOf(site: Site, prefix: string, gateway?: string): Users {
-  const users: Users = new Map();
-  for (const { name, ip } of site.reservation?.filter(one => one.prefix === prefix) ?? []) {
-    users.set(numberOf(ip), { user: `${name} (reserved)` });
-  }
+  const users: Users = (site.reservation ?? [])
+    .filter(one => one.prefix === prefix)
+    .toSorted((a, b) => Number(!a.last) - Number(!b.last))
+    .map(one => ({ bounds: boundsOfReservation(one), user: `${one.name} (reserved)` }));
   for (const host of [...(site.device ?? []), ...(site['virtual-machine'] ?? [])]) {
     for (const port of host.interface ?? []) {
       const address = port.address?.find(one => one.prefix === prefix);
-      if (address) users.set(numberOf(address.ip), { user: `${host.name} ${port.name}`, mac: port['mac-address'] });
+      if (address) users.push({ bounds: boundsOfReservation(address), user: `${host.name} ${port.name}`, mac: port['mac-address'] });
     }
   }
   if (gateway) {
-    const present = users.get(numberOf(gateway));
-    users.set(numberOf(gateway), { ...present, user: present ? `${present.user} (gateway)` : 'gateway' });
+    const bounds = boundsOfReservation({ ip: gateway });
+    const present = users.filter(one => one.bounds.every(end => end === bounds[0])).at(-1);
+    users.push({ bounds, mac: present?.mac, user: present ? `${present.user} (gateway)` : 'gateway' });
   }
   return users;
 }
 
-function rangesOf(first: number, last: number, users: Users): Range[] {
-  const range = (from: number, to: number) => ({ first: textOf(from), last: textOf(to), size: to - from + 1 });
-  const ranges: Range[] = [];
-  let next = first;
-  for (const [address, user] of [...users].sort(([a], [b]) => a - b)) {
-    if (address > next) ranges.push(range(next, address - 1));
-    ranges.push({ ...range(address, address), ...user });
-    next = address + 1;
-  }
-  return next <= last ? [...ranges, range(next, last)] : ranges;
+function rangesOf(first: bigint, last: bigint, users: Users): Range[] {
+  const edges = users.flatMap(({ bounds }) => [bounds[0], bounds[1] + 1n]).filter(edge => edge > first && edge <= last);
+  const starts = [...new Set([first, ...edges])].sort(compare);
+  const singles = new Map(users.filter(({ bounds }) => bounds[0] === bounds[1]).map(one => [one.bounds[0], one]));
+  const spans = users.filter(({ bounds }) => bounds[0] !== bounds[1]);
+  return starts.map((from, index) => {
+    const to = (starts.at(index + 1) ?? last + 1n) - 1n;
+    const found = singles.get(from) ?? spans.find(({ bounds }) => bounds[0] <= from && from <= bounds[1]);
+    return { first: textOf(from), last: textOf(to), size: Number(to - from + 1n), user: found?.user, mac: found?.mac };
+  });
 }
 
 function freeIn([first, last]: Bounds, taken: Bounds[]): string[] {
   const inside = taken.filter(([from, to]) => from <= last && to >= first);
-  if (!inside.length) return [`${textOf(first)}/${32 - Math.log2(last - first + 1)}`];
+  if (!inside.length) return [`${textOf(first)}/${(isIpv6(first) ? 128 : 32) - Math.log2(Number(last - first + 1n))}`];
   if (inside.some(([from, to]) => from <= first && to >= last)) return [];
-  const middle = (first + last + 1) / 2;
-  return [...freeIn([first, middle - 1], inside), ...freeIn([middle, last], inside)];
+  const middle = (first + last + 1n) / 2n;
+  return [...freeIn([first, middle - 1n], inside), ...freeIn([middle, last], inside)];
 }
 
-type Bounds = [first: number, last: number];
-
-function boundsOf(cidr: string): Bounds {
-  const [address, length] = cidr.split('/');
-  return [numberOf(address), numberOf(address) + 2 ** (32 - Number(length)) - 1];
-}
-
-function numberOf(address: string): number {
-  return address.split('.').reduce((number, part) => number * 256 + Number(part), 0);
-}
-
-function textOf(address: number): string {
-  return [24, 16, 8, 0].map(shift => (address >>> shift) & 255).join('.');
+function boundsOfReservation({ ip, last = ip }: { ip: string; last?: string }): Bounds {
+  const [one, other] = [numberOf(ip), numberOf(last)].sort(compare);
+  return [one, other];
 }
 
 export interface Material {

@@ -8,21 +8,22 @@ import { PlaceLink } from '../../ui/place-link';
   selector: 'tt-rack-drawing',
   imports: [PlaceLink],
   template: `
-    <h2>{{ rack().name }}</h2>
-    <p class="soft small">{{ free() }} of {{ rack().height }} units are free</p>
+    <h2>{{ rack().label }}</h2>
+    <p class="soft small">{{ rack().free }} of {{ rack().height }} units are free</p>
     <div class="rack">
       @for (unit of units(); track unit) {
-        <span class="unit" aria-hidden="true" [style.grid-row]="$index + 1">{{ unit }}</span>
+        <span class="unit" aria-hidden="true" [style.grid-row-start]="2 * $index + 1">{{ unit }}</span>
       }
       @for (device of rack().mounted; track device.name) {
         <div
           class="device"
           [class.rear]="device.face === 'rear'"
-          [style.grid-row-start]="rack().height - device.position - device.height + 2"
-          [style.grid-row-end]="rack().height - device.position + 2"
+          [class.half-depth]="device.isHalfDepth"
+          [style.grid-row-start]="2 * (rack().height - device.position - device.height) + 3"
+          [style.grid-row-end]="2 * (rack().height - device.position) + 3"
         >
           <span class="visually-hidden">Unit {{ device.position }}:</span>
-          <tt-place-link [target]="target()" [path]="placeOf(device.name)">{{ device.name }}</tt-place-link>
+          <tt-place-link [target]="target()" [path]="placeOf(device.name)">{{ device['display-name'] ?? device.name }}</tt-place-link>
           <span class="soft">{{ device.model }}{{ device.face === 'rear' ? ', rear' : '' }}</span>
         </div>
       }
@@ -31,7 +32,7 @@ import { PlaceLink } from '../../ui/place-link';
       <p class="row small">
         <span class="soft">In no unit:</span>
         @for (device of rack().loose; track device.name) {
-          <tt-place-link [target]="target()" [path]="placeOf(device.name)">{{ device.name }}</tt-place-link>
+          <tt-place-link [target]="target()" [path]="placeOf(device.name)">{{ device['display-name'] ?? device.name }}</tt-place-link>
         }
       </p>
     }
@@ -45,14 +46,15 @@ import { PlaceLink } from '../../ui/place-link';
     }
     .rack {
       display: grid;
-      grid-template-columns: 28px minmax(0, 1fr);
-      grid-auto-rows: 24px;
+      grid-template-columns: 28px repeat(2, minmax(0, 1fr));
+      grid-auto-rows: 12px;
       border: 3px solid var(--line-strong);
       border-radius: 4px;
       background: linear-gradient(var(--page) 23px, var(--line) 0) 0 0 / 100% 24px;
     }
     .unit {
       grid-column: 1;
+      grid-row-end: span 2;
       padding-right: 6px;
       border-right: 1px solid var(--line-strong);
       color: var(--faint);
@@ -61,7 +63,7 @@ import { PlaceLink } from '../../ui/place-link';
       text-align: right;
     }
     .device {
-      grid-column: 2;
+      grid-column: 2 / span 2;
       display: flex;
       align-items: center;
       justify-content: space-between;
@@ -82,9 +84,15 @@ import { PlaceLink } from '../../ui/place-link';
       border-style: dashed;
       background: var(--surface);
     }
+    .half-depth {
+      grid-column: 2;
+    }
+    .half-depth.rear {
+      grid-column: 3;
+    }
     @media print {
       .rack {
-        grid-auto-rows: 19px;
+        grid-auto-rows: 9.5px;
         background: none;
       }
       .unit {
@@ -98,7 +106,6 @@ export class RackDrawing {
   readonly site = input.required<Path>();
   readonly rack = input.required<Rack>();
   protected readonly units = computed(() => Array.from({ length: this.rack().height }, (_, row) => this.rack().height - row));
-  protected readonly free = computed(() => this.rack().mounted.reduce((left, { height }) => left - height, this.rack().height));
 
   protected placeOf(name: string): Path {
     return child(this.site(), 'device', { name });

@@ -4,7 +4,7 @@ import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { child, parsePath, Path } from '../../model/path';
 import { csvOf } from '../../model/sheet';
-import { addressPlanOf, cablesOf, DeviceType, materialsOf, racksOf, Site } from './plans';
+import { addressPlanOf, blocksOf, cablesOf, DeviceType, materialsOf, racksOf, Site } from './plans';
 import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
@@ -99,6 +99,7 @@ export class SitePage {
       site,
       racks: racksOf(site, types),
       cables: cablesOf(site),
+      blocks: blocksOf(site).join(' and '),
       plan: addressPlanOf(site),
       materials: materialsOf(site, types),
     };
@@ -106,6 +107,11 @@ export class SitePage {
 
   constructor() {
     inject(Events).on(event => isAbout(this.target())(event), renewal(this.read));
+  }
+
+  /** An IPv6 prefix has more addresses than anybody wants to read. */
+  protected count(addresses: number): string {
+    return addresses < 1e10 ? String(addresses) : addresses.toExponential(1);
   }
 
   protected placeOf(list: string, name: string): Path {
