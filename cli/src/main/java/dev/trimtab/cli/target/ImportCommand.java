@@ -1,6 +1,5 @@
 package dev.trimtab.cli.target;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +16,7 @@ import dev.trimtab.client.RefusedException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -34,10 +34,10 @@ import picocli.CommandLine.Parameters;
                         + " target is added first.")
 public final class ImportCommand implements Callable<Integer> {
     private static final int TRIES = 15;
-/** An import takes as long as the backend is large. {@link ImportProgress} finds a server that has stopped answering. */
-private static final Duration UNLIMITED = Duration.ofDays(365);
+    /** An import takes as long as the backend is large. {@link ImportProgress} finds a server that has stopped answering. */
+    private static final Duration UNLIMITED = Duration.ofDays(365);
 
-private final Terminal terminal;
+    private final Terminal terminal;
 
     @Parameters(index = "0", paramLabel = "TARGET", description = "the target's name")
     private String target = "";
@@ -75,58 +75,70 @@ private final Terminal terminal;
     private boolean requestsApproval;
 
     @Option(names = "--wait", description = "waits until the backends have the import, however long that takes")
-private boolean waits;
+    private boolean waits;
 
-@Mixin
-private final ServerOptions server;
+    @Mixin
+    private final ServerOptions server;
 
     @Mixin
     private final OutputOptions output;
 
     public ImportCommand(Terminal terminal) {
         this.terminal = terminal;
-server = new ServerOptions(terminal);
+        server = new ServerOptions(terminal);
         output = new OutputOptions(terminal);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         String query = backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend, StandardCharsets.UTF_8);
-String url = ResourceUrls.target(target) + "/import" + query;
+        String url = ResourceUrls.target(target) + "/import" + query;
         try (ApiClient api = server.connect()) {
             if (!address.isEmpty()) {
                 api.send(new ApiRequest("POST", "/api/v1/targets").body(settings()));
             }
-            var progress = new ImportProgress(api, ResourceUrls.target(target) + "/import/progress" + query, terminal.err());
-JsonNode found = progress.during(() -> preview(api, url));
+            var progress =
+                    new ImportProgress(api, ResourceUrls.target(target) + "/import/progress" + query, terminal.err());
+            JsonNode found = progress.during(() -> preview(api, url));
             if (dryRun) {
                 output.print(found, () -> lines(found));
                 return ExitCode.OK;
             }
             var request = new ApiRequest("POST", url).longerBy(UNLIMITED);
-            JsonNode answer = progress.during(() -> api.send(requestsApproval ? request.header("Prefer", "request-approval") : request).body());
+            JsonNode answer = progress.during(
+                    () -> api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
+                            .body());
             output.print(answer, () -> {
                 List<String> lines = new ArrayList<>(ChangeText.committed(answer));
                 lines.addAll(left(found));
                 return lines;
-});
-return waits && answer.has("transaction") ? awaitBackends(api, progress, answer.path("transaction").asLong()) : ExitCode.OK;
+            });
+            return waits && answer.has("transaction")
+                    ? awaitBackends(api, progress, answer.path("transaction").asLong())
+                    : ExitCode.OK;
         }
     }
 
     private int awaitBackends(ApiClient api, ImportProgress progress, long transaction) throws InterruptedException {
-JsonNode targets = progress.during(() -> {
-while (true) {
-JsonNode now = api.send(ApiRequest.get("/api/v1/transactions/" + transaction)).body().path("targets");
-if (now.valueStream().noneMatch(one -> one.path("status").asText().matches("pending|unreachable"))) { return now; }
-TimeUnit.SECONDS.sleep(1);
-}
-});
-targets.forEach(one -> terminal.err().println(ChangeText.target(one)));
-return targets.valueStream().anyMatch(one -> one.path("status").asText().equals("refused")) ? ExitCode.REFUSED : ExitCode.OK;
-}
+        JsonNode targets = progress.during(() -> {
+            while (true) {
+                JsonNode now = api.send(ApiRequest.get("/api/v1/transactions/" + transaction))
+                        .body()
+                        .path("targets");
+                if (now.valueStream()
+                        .noneMatch(one -> one.path("status").asText().matches("pending|unreachable"))) {
+                    return now;
+                }
+                TimeUnit.SECONDS.sleep(1);
+            }
+        });
+        targets.forEach(one -> terminal.err().println(ChangeText.target(one)));
+        return targets.valueStream().anyMatch(one -> one.path("status").asText().equals("refused"))
+                ? ExitCode.REFUSED
+                : ExitCode.OK;
+    }
 
-private ObjectNode settings() {
+    private ObjectNode settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
             throw new dev.trimtab.client.WrongInputException(

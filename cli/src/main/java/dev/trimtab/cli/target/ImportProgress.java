@@ -1,45 +1,61 @@
 package dev.trimtab.cli.target;
 
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import dev.trimtab.client.ApiClient;
 import dev.trimtab.cli.text.Plain;
-import java.io.PrintWriter;
+import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
 /** Prints how far an import is, while a request for it is under way. */
 final class ImportProgress {
-private static final long POLL_SECONDS = 2;
+    private static final long POLL_SECONDS = 2;
 
-private final ApiClient api;
-private final String url;
-private final PrintWriter err;
-private String shown = "";
+    private final ApiClient api;
+    private final String url;
+    private final PrintWriter err;
+    private String shown = "";
 
-ImportProgress(ApiClient api, String url, PrintWriter err) { this.api = api; this.url = url; this.err = err; }
+    ImportProgress(ApiClient api, String url, PrintWriter err) {
+        this.api = api;
+        this.url = url;
+        this.err = err;
+    }
 
-/** Returns what the call returns. Fails if the server stops answering meanwhile. */
-JsonNode during(Callable<JsonNode> call) throws InterruptedException {
-var answer = new FutureTask<>(call);
-Thread.ofVirtual().start(answer);
-try {
-while (true) {
-try { return answer.get(POLL_SECONDS, TimeUnit.SECONDS); } catch (TimeoutException _) { show(); }
-}
-} catch (ExecutionException e) {
-throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
-} finally { answer.cancel(true); }
-}
+    /** Returns what the call returns. Fails if the server stops answering meanwhile. */
+    JsonNode during(Callable<JsonNode> call) throws InterruptedException {
+        var answer = new FutureTask<>(call);
+        Thread.ofVirtual().start(answer);
+        try {
+            while (true) {
+                try {
+                    return answer.get(POLL_SECONDS, TimeUnit.SECONDS);
+                } catch (TimeoutException _) {
+                    show();
+                }
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
+        } finally {
+            answer.cancel(true);
+        }
+    }
 
-private void show() {
-String line;
-try { line = Plain.of(api.send(ApiRequest.get(url)).body().path("progress")); }
-catch (RefusedException _) { return; // the server is alive, and the import's own answer will say what is wrong
-}
-if (!line.isEmpty() && !line.equals(shown)) { shown = line; err.println(line); }
-}
+    private void show() {
+        String line;
+        try {
+            line = Plain.of(api.send(ApiRequest.get(url)).body().path("progress"));
+        } catch (RefusedException _) {
+            return; // the server is alive, and the import's own answer will say what is wrong
+        }
+        if (!line.isEmpty() && !line.equals(shown)) {
+            shown = line;
+            err.println(line);
+        }
+    }
 }

@@ -103,7 +103,7 @@ public final class ChangeText {
 
     /** {@code acme: revision 3, applied}. */
     /** What has become of a transaction at one target. */
-public static String target(JsonNode target) {
+    public static String target(JsonNode target) {
         String revision = Plain.of(target.path("revision"));
         String line = Plain.of(target.path("target")) + (revision.isEmpty() ? "" : ": revision " + revision);
         String status = Plain.of(target.path("status"));

@@ -35,7 +35,7 @@ final class InspectAnswer {
                 Inspector.Discovery found = inspector.discover(target.id(), parse(request.getConfiguration()));
                 answer.setConfiguration(found.configuration().toString()).addAllSeparable(found.separable());
                 found.standIns().forEach((entry, node) -> answer.putStandIns(entry.toString(), node.toString()));
-found.leftOut()
+                found.leftOut()
                         .forEach(one -> answer.addLeftOutBuilder()
                                 .setPath(one.path().toString())
                                 .setRule(one.rule())
@@ -44,7 +44,7 @@ found.leftOut()
             case PURPOSE_PREPARE_IMPORT ->
                 inspector.prepareImport(target.id(), target.withDefaults(request.getConfiguration()));
             case PURPOSE_PROGRESS -> answer.setProgress(inspector.progress(target.id()));
-case PURPOSE_UNSPECIFIED, UNRECOGNIZED ->
+            case PURPOSE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new Failure.Unsupported("the purpose of the inspection is not known").asException();
         }
         return GetResponse.newBuilder()

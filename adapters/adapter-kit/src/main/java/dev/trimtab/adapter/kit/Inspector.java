@@ -1,11 +1,11 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +33,11 @@ public interface Inspector {
     void prepareImport(TargetId target, Configuration imported) throws BackendException;
 
     /** How far the import is that is under way, as a line for people; empty if there is nothing to tell. Does not wait. */
-default String progress(TargetId target) { return ""; }
+    default String progress(TargetId target) {
+        return "";
+    }
 
-/**
+    /**
      * A node that the systems have otherwise.
      *
      * @param found its value there; null if they lack it
@@ -53,8 +55,10 @@ default String progress(TargetId target) { return ""; }
      * @param separable names of nodes that the server may leave out without the list entry around them
      * @param standIns new entries that the server keeps only if it leaves out another node, each with that node
      */
-record Discovery(JsonNode configuration, List<Violation> leftOut, Set<String> separable, Map<Path, Path> standIns) {
-/** A discovery without stand-ins. */
-public Discovery(JsonNode configuration, List<Violation> leftOut, Set<String> separable) { this(configuration, leftOut, separable, Map.of()); }
-}
+    record Discovery(JsonNode configuration, List<Violation> leftOut, Set<String> separable, Map<Path, Path> standIns) {
+        /** A discovery without stand-ins. */
+        public Discovery(JsonNode configuration, List<Violation> leftOut, Set<String> separable) {
+            this(configuration, leftOut, separable, Map.of());
+        }
+    }
 }

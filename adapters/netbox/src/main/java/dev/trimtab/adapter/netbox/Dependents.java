@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /** Knows what NetBox deletes or changes along with an object, and refuses a deletion that would reach an object outside the change. */
 final class Dependents {
     /** What belongs to an object, and what neither the adapter nor a template makes. NetBox counts it in the object. */
-private static final Pattern PARTS = Pattern.compile("virtual_disk_count|count_fhrp_groups|l2vpn_termination|wireless_link|parent_device");
+    private static final Pattern PARTS =
+            Pattern.compile("virtual_disk_count|count_fhrp_groups|l2vpn_termination|wireless_link|parent_device");
 
     private static final String CONFIG_CONTEXTS = "extras/config-contexts/";
     private static final String TUNNEL_ENDS = "vpn/tunnel-terminations/";
@@ -21,7 +22,7 @@ private static final Pattern PARTS = Pattern.compile("virtual_disk_count|count_f
 
     private final NetBoxApi api;
     private final Set<String> changed;
-private final DeviceParts parts;
+    private final DeviceParts parts;
 
     /** @param isSingle whether the filter takes only one value */
     private record Query(String path, String filter, boolean isSingle) {
@@ -34,7 +35,7 @@ private final DeviceParts parts;
     Dependents(NetBoxApi api, Set<String> changed) {
         this.changed = changed;
         this.api = api;
-this.parts = new DeviceParts(api, changed);
+        this.parts = new DeviceParts(api, changed);
     }
 
     private static List<Query> queries(Kind kind) {
@@ -81,7 +82,7 @@ this.parts = new DeviceParts(api, changed);
                                 "circuits/virtual-circuit-terminations/"),
                         by(Kind.PORT.path(), "parent_id", "bridge_id", "lag_id"));
             case FRONT_PORT, REAR_PORT -> of(kind.cableFilter(), Kind.CABLE.path());
-case MACHINE -> of("virtual_machine_id", Kind.MACHINE_INTERFACE.path(), "ipam/services/");
+            case MACHINE -> of("virtual_machine_id", Kind.MACHINE_INTERFACE.path(), "ipam/services/");
             case MACHINE_INTERFACE ->
                 both(
                         of("vminterface_id", Kind.ADDRESS.path(), Kind.MAC.path(), TUNNEL_ENDS),
@@ -93,15 +94,15 @@ case MACHINE -> of("virtual_machine_id", Kind.MACHINE_INTERFACE.path(), "ipam/se
                         new Query("ipam/services/", "ip_address_id"),
                         new Query(Kind.DEVICE.path(), "primary_ip4_id"),
                         new Query(Kind.DEVICE.path(), "primary_ip6_id"),
-new Query(Kind.MACHINE.path(), "primary_ip6_id"),
-new Query("dcim/virtual-device-contexts/", "primary_ip6_id"),
-new Query(Kind.DEVICE.path(), "oob_ip_id"),
+                        new Query(Kind.MACHINE.path(), "primary_ip6_id"),
+                        new Query("dcim/virtual-device-contexts/", "primary_ip6_id"),
+                        new Query(Kind.DEVICE.path(), "oob_ip_id"),
                         new Query(Kind.MACHINE.path(), "primary_ip4_id"),
                         new Query("dcim/virtual-device-contexts/", "primary_ip4_id"));
             case TENANT -> of("tenant_id", CONFIG_CONTEXTS);
             case DEVICE_TYPE -> of("device_type_id", CONFIG_CONTEXTS);
             case VRF -> of("vrf_id", Kind.PORT.path(), Kind.MACHINE_INTERFACE.path());
-case MANUFACTURER, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();
+            case MANUFACTURER, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();
         };
     }
 
@@ -128,10 +129,12 @@ case MANUFACTURER, BLOCK, PREFIX, MAC, MACHINE_MAC, CABLE -> List.of();
             }
         }
         for (JsonNode object : kind == Kind.DEVICE || kind == Kind.REAR_PORT ? doomed : List.<JsonNode>of()) {
-Optional<String> part = kind == Kind.DEVICE ? parts.foreign(object) : parts.foreignFrontPort(object);
-if (part.isPresent()) { throw refusal(kind, List.of(object), part.get()); }
-}
-for (Query query : queries(kind)) {
+            Optional<String> part = kind == Kind.DEVICE ? parts.foreign(object) : parts.foreignFrontPort(object);
+            if (part.isPresent()) {
+                throw refusal(kind, List.of(object), part.get());
+            }
+        }
+        for (Query query : queries(kind)) {
             for (List<JsonNode> some :
                     query.isSingle() ? doomed.stream().map(List::of).toList() : List.of(doomed)) {
                 for (JsonNode dependent : api.list(

@@ -1,15 +1,15 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +56,16 @@ record Entry(ObjectNode json, Path path) {
     }
 
     /** Keeps NetBox's name, if the key is another. */
-Entry displayed(String name) { return name.equals(text("name")) ? this : set("display-name", TextNode.valueOf(name)); }
+    Entry displayed(String name) {
+        return name.equals(text("name")) ? this : set("display-name", TextNode.valueOf(name));
+    }
 
-/** The keys of a list. The set may be changed. */
-Set<String> keys(String list) { return list(list).map(entry -> entry.text("name")).collect(Collectors.toCollection(HashSet::new)); }
+    /** The keys of a list. The set may be changed. */
+    Set<String> keys(String list) {
+        return list(list).map(entry -> entry.text("name")).collect(Collectors.toCollection(HashSet::new));
+    }
 
-Entry described(JsonNode object) {
+    Entry described(JsonNode object) {
         return copy("description", object, "description");
     }
 }

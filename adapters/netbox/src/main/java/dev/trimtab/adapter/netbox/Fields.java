@@ -35,8 +35,10 @@ final class Fields {
                     .arrayNode()
                     .addAll(value.valueStream().map(Fields::flat).toList());
         }
-        if (value.has("rear_port")) { return value; }
-if (value.has("object_id")) {
+        if (value.has("rear_port")) {
+            return value;
+        }
+        if (value.has("object_id")) {
             return termination(value.path("object_type").asText(), value.path("object_id"));
         }
         JsonNode plain = value.isObject() ? value.path(value.has("value") ? "value" : "id") : value;
@@ -74,9 +76,10 @@ if (value.has("object_id")) {
         if (value.isArray()) {
             return JsonNodeFactory.instance.arrayNode();
         }
-        if (value.isBoolean()) { return BooleanNode.TRUE; // only is_full_depth can become undescribed
-}
-return value.isTextual() ? TextNode.valueOf("") : NullNode.getInstance();
+        if (value.isBoolean()) {
+            return BooleanNode.TRUE; // only is_full_depth can become undescribed
+        }
+        return value.isTextual() ? TextNode.valueOf("") : NullNode.getInstance();
     }
 
     /** NetBox strips the spaces around a text. */

@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -12,6 +10,8 @@ import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * values as they are: the server judges them by the model. Used once.
  */
 final class Importer {
-    private static final Set<String> SEPARABLE = Set.of("mac-address", "public-address", "public-ipv6-address", "block", "ipv6-block", "location", "bond");
+    private static final Set<String> SEPARABLE =
+            Set.of("mac-address", "public-address", "public-ipv6-address", "block", "ipv6-block", "location", "bond");
 
-private final NetBoxSettings settings;
+    private final NetBoxSettings settings;
     private final NetBoxApi api;
     private final ClientContext context;
     private final Entry root;
@@ -49,44 +50,72 @@ private final NetBoxSettings settings;
                 .forEach(entry -> context.identifier(Kind.SITE.key(api.url(), entry.text("name")))
                         .ifPresent(id -> configured.put(id.asLong(), entry)));
         Set<String> organisations = root.keys(NetBoxTranslation.ORGANISATIONS);
-Set<String> taken = root.keys(NetBoxTranslation.SITES);
-Map<String, Entry> bySlug = root.list(NetBoxTranslation.SITES).collect(Collectors.toMap(entry -> entry.json().path("slug").asText(entry.text("name")), entry -> entry, (first, _) -> first));
-List<SiteImport> imports = new ArrayList<>();
-for (JsonNode site : sites.stream().sorted(Comparator.comparing(one -> !Names.SITE.isKey(one.path("slug").asText()))).toList()) {
-api.setProgress("reading the devices of site " + (imports.size() + 1) + " of " + sites.size());
-Optional<Entry> known = Optional.ofNullable(configured.getOrDefault(NetBoxApi.id(site), bySlug.get(site.path("slug").asText())));
-Entry entry = known.orElseGet(() -> site(site, tenants.get(site.at("/tenant/id").asLong()), taken));
-imports.add(new SiteImport(api, new Finder(api, context), new ImportKeys(api, context, known.isPresent()), leftOut, entry, NetBoxApi.id(site)));
-}
-deviceTypes(imports);
-for (Entry organisation : root.list(NetBoxTranslation.ORGANISATIONS).toList()) {
-if (!organisations.contains(organisation.text("name"))) { vrf(organisation, imports); }
-}
-for (int i = 0; i < imports.size(); i++) {
-api.setProgress("reading the networks and cables of site " + (i + 1) + " of " + sites.size());
-imports.get(i).run(root);
-}
-if (settings.importSites().isEmpty()) { withoutSite(); }
-return new Discovery(root.json(), leftOut.all(), SEPARABLE, leftOut.standIns());
-}
+        Set<String> taken = root.keys(NetBoxTranslation.SITES);
+        Map<String, Entry> bySlug = root.list(NetBoxTranslation.SITES)
+                .collect(Collectors.toMap(
+                        entry -> entry.json().path("slug").asText(entry.text("name")),
+                        entry -> entry,
+                        (first, _) -> first));
+        List<SiteImport> imports = new ArrayList<>();
+        for (JsonNode site : sites.stream()
+                .sorted(Comparator.comparing(
+                        one -> !Names.SITE.isKey(one.path("slug").asText())))
+                .toList()) {
+            api.setProgress("reading the devices of site " + (imports.size() + 1) + " of " + sites.size());
+            Optional<Entry> known = Optional.ofNullable(configured.getOrDefault(
+                    NetBoxApi.id(site), bySlug.get(site.path("slug").asText())));
+            Entry entry = known.orElseGet(
+                    () -> site(site, tenants.get(site.at("/tenant/id").asLong()), taken));
+            imports.add(new SiteImport(
+                    api,
+                    new Finder(api, context),
+                    new ImportKeys(api, context, known.isPresent()),
+                    leftOut,
+                    entry,
+                    NetBoxApi.id(site)));
+        }
+        deviceTypes(imports);
+        for (Entry organisation : root.list(NetBoxTranslation.ORGANISATIONS).toList()) {
+            if (!organisations.contains(organisation.text("name"))) {
+                vrf(organisation, imports);
+            }
+        }
+        for (int i = 0; i < imports.size(); i++) {
+            api.setProgress("reading the networks and cables of site " + (i + 1) + " of " + sites.size());
+            imports.get(i).run(root);
+        }
+        if (settings.importSites().isEmpty()) {
+            withoutSite();
+        }
+        return new Discovery(root.json(), leftOut.all(), SEPARABLE, leftOut.standIns());
+    }
 
-/** A new organisation has the VRF that all prefixes of its sites are in. */
-private void vrf(Entry organisation, List<SiteImport> imports) throws BackendException {
-List<String> vrfs = imports.stream().filter(site -> site.entry().text("organisation").equals(organisation.text("name"))).flatMap(site -> site.vrfs().stream()).distinct().toList();
-if (vrfs.size() == 1 && !vrfs.getFirst().isEmpty() && api.list(Kind.VRF.path(), "name", vrfs).size() == 1) { organisation.json().put("vrf", vrfs.getFirst()); }
-}
+    /** A new organisation has the VRF that all prefixes of its sites are in. */
+    private void vrf(Entry organisation, List<SiteImport> imports) throws BackendException {
+        List<String> vrfs = imports.stream()
+                .filter(site -> site.entry().text("organisation").equals(organisation.text("name")))
+                .flatMap(site -> site.vrfs().stream())
+                .distinct()
+                .toList();
+        if (vrfs.size() == 1
+                && !vrfs.getFirst().isEmpty()
+                && api.list(Kind.VRF.path(), "name", vrfs).size() == 1) {
+            organisation.json().put("vrf", vrfs.getFirst());
+        }
+    }
 
-private void withoutSite() throws BackendException {
-for (Kind kind : List.of(Kind.MACHINE, Kind.PREFIX)) {
-for (JsonNode object : api.all(kind.path(), NetBoxApi.parameter("fields", "id,display,site,scope_type"))) {
-if (!object.hasNonNull("site") && !object.path("scope_type").asText("").matches("dcim\\.(site|location)")) {
-leftOut.add(Path.ROOT, kind, object, "mandatory", "It belongs to no site");
-}
-}
-}
-}
+    private void withoutSite() throws BackendException {
+        for (Kind kind : List.of(Kind.MACHINE, Kind.PREFIX)) {
+            for (JsonNode object : api.all(kind.path(), NetBoxApi.parameter("fields", "id,display,site,scope_type"))) {
+                if (!object.hasNonNull("site")
+                        && !object.path("scope_type").asText("").matches("dcim\\.(site|location)")) {
+                    leftOut.add(Path.ROOT, kind, object, "mandatory", "It belongs to no site");
+                }
+            }
+        }
+    }
 
-private List<JsonNode> sites() throws BackendException {
+    private List<JsonNode> sites() throws BackendException {
         if (settings.importSites().isEmpty()) {
             return api.all(Kind.SITE.path(), "");
         }
@@ -118,13 +147,18 @@ private List<JsonNode> sites() throws BackendException {
             entry.json().put("domain", settings.importDomain());
         }
         String slug = site.path("slug").asText();
-String key = Names.SITE.free(slug, taken);
-return named(NetBoxTranslation.SITES, key, site).set("slug", key.equals(slug) ? null : site.path("slug"))
+        String key = Names.SITE.free(slug, taken);
+        return named(NetBoxTranslation.SITES, key, site)
+                .set("slug", key.equals(slug) ? null : site.path("slug"))
                 .set("organisation", TextNode.valueOf(organisation))
                 .copy("location", site, "physical_address");
     }
 
-    private Entry named(String list, String key, JsonNode object) { return root.add(list, key).described(object).displayed(object.path("name").asText()); }
+    private Entry named(String list, String key, JsonNode object) {
+        return root.add(list, key)
+                .described(object)
+                .displayed(object.path("name").asText());
+    }
 
     private void deviceTypes(List<SiteImport> sites) throws BackendException {
         Map<String, List<Set<Port>>> devices = new TreeMap<>();
@@ -144,17 +178,22 @@ return named(NetBoxTranslation.SITES, key, site).set("slug", key.equals(slug) ? 
                     .copy("part-number", type, "part_number")
                     .copy("height", type, "u_height")
                     .described(type);
-            if (!type.path("is_full_depth").asBoolean(true)) { entry.json().put("full-depth", false); }
-Port.addAll(entry, commonPorts(devices.getOrDefault(slug, List.of())), new HashSet<>());
-}
-}
+            if (!type.path("is_full_depth").asBoolean(true)) {
+                entry.json().put("full-depth", false);
+            }
+            Port.addAll(entry, commonPorts(devices.getOrDefault(slug, List.of())), new HashSet<>());
+        }
+    }
 
-/** A type has the ports that all its devices have. Their other ports are their own. */
-private static Set<Port> commonPorts(List<Set<Port>> devices) {
-Set<Port> common = new LinkedHashSet<>(devices.isEmpty() ? Set.of() : devices.getFirst());
-devices.forEach(common::retainAll);
-Set<String> rear = common.stream().filter(port -> port.kind() == Kind.REAR_PORT).map(Port::name).collect(Collectors.toSet());
-common.removeIf(port -> !port.rearPort().isEmpty() && !rear.contains(port.rearPort()));
-return common;
-}
+    /** A type has the ports that all its devices have. Their other ports are their own. */
+    private static Set<Port> commonPorts(List<Set<Port>> devices) {
+        Set<Port> common = new LinkedHashSet<>(devices.isEmpty() ? Set.of() : devices.getFirst());
+        devices.forEach(common::retainAll);
+        Set<String> rear = common.stream()
+                .filter(port -> port.kind() == Kind.REAR_PORT)
+                .map(Port::name)
+                .collect(Collectors.toSet());
+        common.removeIf(port -> !port.rearPort().isEmpty() && !rear.contains(port.rearPort()));
+        return common;
+    }
 }

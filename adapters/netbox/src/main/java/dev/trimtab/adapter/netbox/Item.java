@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.List;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -13,9 +11,11 @@ import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.model.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One object of NetBox as the configuration asks for it. Each field knows its leaf, so that an edit in NetBox can be told in the model's terms. */
@@ -51,10 +51,12 @@ final class Item {
     Item(ObjectKey key, ConfigNode entry) {
         this(key, entry.path(), entry.path().child("name"));
         fixed(Kind.of(key).nameField(), entry.key("name"));
-}
+    }
 
-/** Gives the object the entry's display name, if there is one. */
-Item displayed(ConfigNode entry) { return entry.has("display-name") ? text("name", entry, "display-name") : this; }
+    /** Gives the object the entry's display name, if there is one. */
+    Item displayed(ConfigNode entry) {
+        return entry.has("display-name") ? text("name", entry, "display-name") : this;
+    }
 
     /** Says that the object has no node of its own: it follows from others. */
     Item implied() {
@@ -91,13 +93,13 @@ Item displayed(ConfigNode entry) { return entry.has("display-name") ? text("name
     }
 
     /** A number of rack units. RFC 7951 writes a half one as text. */
-Item units(String field, ConfigNode node, String leaf) {
-nullable(field, node, leaf);
-JsonNode value = body.path(field);
-return value.isTextual() ? fixed(field, DoubleNode.valueOf(value.asDouble())) : this;
-}
+    Item units(String field, ConfigNode node, String leaf) {
+        nullable(field, node, leaf);
+        JsonNode value = body.path(field);
+        return value.isTextual() ? fixed(field, DoubleNode.valueOf(value.asDouble())) : this;
+    }
 
-/** A value that is null in NetBox while the leaf is not set. */
+    /** A value that is null in NetBox while the leaf is not set. */
     Item nullable(String field, ConfigNode node, String leaf) {
         JsonNode value = node.subtree(leaf);
         return bound(
@@ -118,19 +120,28 @@ return value.isTextual() ? fixed(field, DoubleNode.valueOf(value.asDouble())) : 
                 .<JsonNode>map(text -> target.apply(text).reference())
                 .orElse(NullNode.getInstance());
         return bound(field, value, node, leaf, object -> object.path(field).path(name));
-}
+    }
 
-/** A reference to an entry of a list, which may have another name in NetBox than its key. */
-Item reference(String field, ConfigNode node, String leaf, Function<String, ObjectKey> target, Supplier<List<ConfigNode>> list) {
-reference(field, node, leaf, target, "name");
-return bound(field, body.path(field), node, leaf, object -> Names.keyOf(list.get(), object.path(field)));
-}
+    /** A reference to an entry of a list, which may have another name in NetBox than its key. */
+    Item reference(
+            String field,
+            ConfigNode node,
+            String leaf,
+            Function<String, ObjectKey> target,
+            Supplier<List<ConfigNode>> list) {
+        reference(field, node, leaf, target, "name");
+        return bound(field, body.path(field), node, leaf, object -> Names.keyOf(list.get(), object.path(field)));
+    }
 
     /** A field's value as the model writes it: a choice without its label, a whole number without a fraction, any other number as text. */
     static JsonNode plain(JsonNode object, String field) {
         JsonNode value = object.path(field).has("value") ? object.path(field).path("value") : object.path(field);
-        if (!value.isNumber()) { return value; }
-return value.canConvertToExactIntegral() ? LongNode.valueOf(value.asLong()) : TextNode.valueOf(value.decimalValue().stripTrailingZeros().toPlainString());
+        if (!value.isNumber()) {
+            return value;
+        }
+        return value.canConvertToExactIntegral()
+                ? LongNode.valueOf(value.asLong())
+                : TextNode.valueOf(value.decimalValue().stripTrailingZeros().toPlainString());
     }
 
     ObjectKey key() {

@@ -15,8 +15,12 @@ enum Kind {
     MANUFACTURER("manufacturer", "dcim/manufacturers/", "name", ""),
     ROLE("device role", "dcim/device-roles/", "slug", ""),
     VRF("VRF", "ipam/vrfs/", "name", ""),
-DEVICE_TYPE("device type", "dcim/device-types/", "slug", "manufacturer model part_number u_height is_full_depth description"),
-SITE("site", "dcim/sites/", "slug", "name tenant physical_address description"),
+    DEVICE_TYPE(
+            "device type",
+            "dcim/device-types/",
+            "slug",
+            "manufacturer model part_number u_height is_full_depth description"),
+    SITE("site", "dcim/sites/", "slug", "name tenant physical_address description"),
     RACK("rack", "dcim/racks/", "name", "site u_height description"),
     VLAN("VLAN", "ipam/vlans/", "name", "site vid description"),
     BLOCK("block", "ipam/prefixes/", "prefix", "scope_type scope_id vrf status"),
@@ -29,8 +33,9 @@ SITE("site", "dcim/sites/", "slug", "name tenant physical_address description"),
     PORT("port", "dcim/interfaces/", "name", "device type mgmt_only parent lag untagged_vlan description"),
     SUBINTERFACE("virtual interface", "dcim/interfaces/", "name", "device type parent tagged_vlans description"),
     REAR_PORT("rear port", "dcim/rear-ports/", "name", "device type positions description"),
-FRONT_PORT("front port", "dcim/front-ports/", "name", "device type rear_ports description"),
-MACHINE("virtual machine",
+    FRONT_PORT("front port", "dcim/front-ports/", "name", "device type rear_ports description"),
+    MACHINE(
+            "virtual machine",
             "virtualization/virtual-machines/",
             "name",
             "site device status vcpus memory disk description"),
@@ -54,9 +59,9 @@ MACHINE("virtual machine",
     static final String SEPARATOR = " ";
 
     /** What a cable can end at. */
-static final List<Kind> CABLED = List.of(PORT, FRONT_PORT, REAR_PORT);
+    static final List<Kind> CABLED = List.of(PORT, FRONT_PORT, REAR_PORT);
 
-private final String label;
+    private final String label;
     private final String path;
     private final String nameField;
     private final String otherFields;
@@ -132,28 +137,33 @@ private final String label;
             case MACHINE_INTERFACE -> new Parent(MACHINE, 2, "virtual_machine_id", "/virtual_machine/id");
             case MAC -> new Parent(PORT, 3, "interface_id", "/assigned_object_id");
             case MACHINE_MAC -> new Parent(MACHINE_INTERFACE, 3, "vminterface_id", "/assigned_object_id");
-            
         };
     }
 
     /** The type of a cable's end at such a port. */
-String objectType() {
-return this == FRONT_PORT ? "dcim.frontport" : this == REAR_PORT ? "dcim.rearport" : "dcim.interface";
-}
+    String objectType() {
+        return this == FRONT_PORT ? "dcim.frontport" : this == REAR_PORT ? "dcim.rearport" : "dcim.interface";
+    }
 
-/** Lists the cables at such ports. */
-String cableFilter() { return objectType().substring("dcim.".length()) + "_id"; }
+    /** Lists the cables at such ports. */
+    String cableFilter() {
+        return objectType().substring("dcim.".length()) + "_id";
+    }
 
-/** The name of the VRF that a prefix or address is in; empty for the global table. */
-static String vrfOf(JsonNode object) { return object.at("/vrf/name").asText(""); }
+    /** The name of the VRF that a prefix or address is in; empty for the global table. */
+    static String vrfOf(JsonNode object) {
+        return object.at("/vrf/name").asText("");
+    }
 
-/** The key of a block, prefix or address. */
-ObjectKey keyInVrf(URI netbox, String number, String vrf) { return vrf.isEmpty() ? key(netbox, number) : key(netbox, number, vrf); }
+    /** The key of a block, prefix or address. */
+    ObjectKey keyInVrf(URI netbox, String number, String vrf) {
+        return vrf.isEmpty() ? key(netbox, number) : key(netbox, number, vrf);
+    }
 
-/** NetBox's name for an object inside its parent. A MAC address has none. */
-String localName(JsonNode object) {
-String name = object.path(nameField).asText("").strip();
-return isMac() ? "" : this == ADDRESS ? name.replaceFirst("/.*", "") : name;
+    /** NetBox's name for an object inside its parent. A MAC address has none. */
+    String localName(JsonNode object) {
+        String name = object.path(nameField).asText("").strip();
+        return isMac() ? "" : this == ADDRESS ? name.replaceFirst("/.*", "") : name;
     }
 
     /** Whether its key is made of leaves that can change. Those of the other kinds are made of the keys of list entries. */
@@ -174,9 +184,11 @@ return isMac() ? "" : this == ADDRESS ? name.replaceFirst("/.*", "") : name;
     }
 
     /** Whether it is only a name that other objects refer to. */
-boolean isVocabulary() { return this == MANUFACTURER || this == ROLE || this == VRF; }
+    boolean isVocabulary() {
+        return this == MANUFACTURER || this == ROLE || this == VRF;
+    }
 
-/** Whether an object of others serves as well: it is only referred to. */
+    /** Whether an object of others serves as well: it is only referred to. */
     boolean mayBeForeign() {
         return isVocabulary() || this == BLOCK;
     }

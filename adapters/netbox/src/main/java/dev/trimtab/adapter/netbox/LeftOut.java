@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** The objects that an import leaves in NetBox because the model cannot describe them. */
 final class LeftOut {
     private final List<Violation> all = new ArrayList<>();
-private final Map<Path, Path> standIns = new HashMap<>();
+    private final Map<Path, Path> standIns = new HashMap<>();
 
     /** @param path where it would be in the configuration */
     void add(Path path, Kind kind, JsonNode object, String rule, String reason) {
@@ -45,11 +45,15 @@ private final Map<Path, Path> standIns = new HashMap<>();
     }
 
     /** Says that a new entry is needed only if the server leaves out this node. */
-void standIn(Entry entry, Path node) { standIns.put(entry.path(), node); }
+    void standIn(Entry entry, Path node) {
+        standIns.put(entry.path(), node);
+    }
 
-Map<Path, Path> standIns() { return standIns; }
+    Map<Path, Path> standIns() {
+        return standIns;
+    }
 
-List<Violation> all() {
+    List<Violation> all() {
         return all;
     }
 }

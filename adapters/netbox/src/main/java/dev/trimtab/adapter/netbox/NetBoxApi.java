@@ -47,7 +47,7 @@ final class NetBoxApi implements AutoCloseable {
 
     private volatile String progress = "";
 
-NetBoxApi(NetBoxSettings settings, Access access, Fence fence) {
+    NetBoxApi(NetBoxSettings settings, Access access, Fence fence) {
         this.fence = fence;
         this.settings = settings;
         this.access = access;
@@ -62,11 +62,15 @@ NetBoxApi(NetBoxSettings settings, Access access, Fence fence) {
     }
 
     /** What takes long at the moment, as a line for people; empty if nothing does. */
-String progress() { return progress; }
+    String progress() {
+        return progress;
+    }
 
-void setProgress(String line) { progress = line; }
+    void setProgress(String line) {
+        progress = line;
+    }
 
-boolean isTagged(JsonNode object) {
+    boolean isTagged(JsonNode object) {
         return object.path("tags")
                 .valueStream()
                 .anyMatch(tag -> tag.path("slug").asText().equals(tag()));
@@ -104,7 +108,8 @@ boolean isTagged(JsonNode object) {
         return "&" + name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8);
     }
 
-    List<JsonNode> all(String path, String more) throws BackendException { return pages(path, more);
+    List<JsonNode> all(String path, String more) throws BackendException {
+        return pages(path, more);
     }
 
     private List<JsonNode> pages(String path, String query) throws BackendException {
@@ -134,15 +139,19 @@ boolean isTagged(JsonNode object) {
     /** Sends the writes in requests of 100, each all or nothing, and returns the objects in their order. */
     List<JsonNode> write(String method, String path, List<Write> writes) throws BackendException {
         List<JsonNode> written = new ArrayList<>();
-int sent = 0;
+        int sent = 0;
         for (List<Write> part :
                 writes.stream().gather(Gatherers.windowFixed(BULK)).toList()) {
             ArrayNode bodies = JsonNodeFactory.instance.arrayNode();
             part.forEach(write -> bodies.add(write.body()));
             Answer answer;
-progress = "writing " + path + ": " + sent + " of " + writes.size();
-try { answer = send(method, path, bodies); } finally { progress = ""; }
-sent += part.size();
+            progress = "writing " + path + ": " + sent + " of " + writes.size();
+            try {
+                answer = send(method, path, bodies);
+            } finally {
+                progress = "";
+            }
+            sent += part.size();
             if (!answer.isSuccess()) {
                 throw refusal(answer, part);
             }

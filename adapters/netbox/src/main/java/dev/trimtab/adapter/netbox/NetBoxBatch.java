@@ -129,7 +129,8 @@ final class NetBoxBatch implements Batch {
     }
 
     private void find(List<ObjectKey> written) throws BackendException {
-        present.putAll(Finder.of(api, context, puts).find(Stream.of(written, deletes, releases.keySet())
+        present.putAll(Finder.of(api, context, puts)
+                .find(Stream.of(written, deletes, releases.keySet())
                         .flatMap(Collection::stream)
                         .toList()));
     }
@@ -153,10 +154,12 @@ final class NetBoxBatch implements Batch {
                 Objects.requireNonNullElse(doomed.remove(Kind.CABLE), List.of())); // their ports may get new ones
         vacate(doomed);
         for (var ofKind : Finder.byKind(puts, WantedObject::key).entrySet()) {
-            var members = ofKind.getValue().stream().collect(Collectors.partitioningBy(object -> object.body().path("lag").isObject()));
-for (boolean isInBond : List.of(false, true)) { // a bond is a port too, and its members refer to it
-putAll(ofKind.getKey(), members.getOrDefault(isInBond, List.of()));
-}
+            var members = ofKind.getValue().stream()
+                    .collect(Collectors.partitioningBy(
+                            object -> object.body().path("lag").isObject()));
+            for (boolean isInBond : List.of(false, true)) { // a bond is a port too, and its members refer to it
+                putAll(ofKind.getKey(), members.getOrDefault(isInBond, List.of()));
+            }
         }
         for (var ofKind : doomed.descendingMap().entrySet()) {
             deleteAll(ofKind.getKey(), ofKind.getValue());
@@ -222,9 +225,11 @@ putAll(ofKind.getKey(), members.getOrDefault(isInBond, List.of()));
         }
     }
 
-    private ObjectKey keyOf(JsonNode block) { return Kind.BLOCK.keyInVrf(api.url(), Kind.BLOCK.localName(block), Kind.vrfOf(block)); }
+    private ObjectKey keyOf(JsonNode block) {
+        return Kind.BLOCK.keyInVrf(api.url(), Kind.BLOCK.localName(block), Kind.vrfOf(block));
+    }
 
-/** The objects of these keys that have the tag and are not in {@code seen}, which gets them. One object can have two keys. */
+    /** The objects of these keys that have the tag and are not in {@code seen}, which gets them. One object can have two keys. */
     private NavigableMap<Kind, List<JsonNode>> leaving(Collection<ObjectKey> keys, Set<String> seen) {
         NavigableMap<Kind, List<JsonNode>> leaving = new TreeMap<>();
         for (ObjectKey key : keys) {
@@ -355,26 +360,42 @@ putAll(ofKind.getKey(), members.getOrDefault(isInBond, List.of()));
     }
 
     /** NetBox gives a new device a port for each template of its type. Our request made them, so they get the tag. */
-private void tagTemplatedPorts(List<ObjectKey> keys, List<JsonNode> devices) throws BackendException {
-Map<Long, String> names = new HashMap<>();
-for (int i = 0; i < devices.size(); i++) { names.put(NetBoxApi.id(devices.get(i)), keys.get(i).name()); }
-List<JsonNode> types = api.list(Kind.DEVICE_TYPE.path(), "id", devices.stream().map(device -> device.at("/device_type/id").asLong()).toList());
-boolean hasPanels = types.stream().anyMatch(type -> type.path("rear_port_template_count").asLong() + type.path("front_port_template_count").asLong() > 0);
-Map<String, JsonNode> made = new HashMap<>();
-for (Kind kind : hasPanels ? Kind.CABLED : List.of(Kind.PORT)) {
-List<Write> writes = new Finder(api, context).children(kind, names.keySet(), "").stream().map(port -> write(kind, port, tagged(body(), "add_tags"))).toList();
-for (JsonNode port : api.write("PATCH", kind.path(), writes)) {
-made.put(kind.path() + names.get(port.at("/device/id").asLong()) + Kind.SEPARATOR + kind.localName(port), port);
-}
-}
-for (WantedObject object : made.isEmpty() ? List.<WantedObject>of() : puts) {
-Kind kind = Kind.of(object.key());
-String device = object.key().name().substring(0, object.key().name().lastIndexOf(Kind.SEPARATOR) + 1);
-Optional.ofNullable(made.get(kind.path() + device + kind.localName(object.body()))).ifPresent(port -> present.put(object.key(), port));
-}
-}
+    private void tagTemplatedPorts(List<ObjectKey> keys, List<JsonNode> devices) throws BackendException {
+        Map<Long, String> names = new HashMap<>();
+        for (int i = 0; i < devices.size(); i++) {
+            names.put(NetBoxApi.id(devices.get(i)), keys.get(i).name());
+        }
+        List<JsonNode> types = api.list(
+                Kind.DEVICE_TYPE.path(),
+                "id",
+                devices.stream()
+                        .map(device -> device.at("/device_type/id").asLong())
+                        .toList());
+        boolean hasPanels = types.stream()
+                .anyMatch(type -> type.path("rear_port_template_count").asLong()
+                                + type.path("front_port_template_count").asLong()
+                        > 0);
+        Map<String, JsonNode> made = new HashMap<>();
+        for (Kind kind : hasPanels ? Kind.CABLED : List.of(Kind.PORT)) {
+            List<Write> writes = new Finder(api, context)
+                    .children(kind, names.keySet(), "").stream()
+                            .map(port -> write(kind, port, tagged(body(), "add_tags")))
+                            .toList();
+            for (JsonNode port : api.write("PATCH", kind.path(), writes)) {
+                made.put(
+                        kind.path() + names.get(port.at("/device/id").asLong()) + Kind.SEPARATOR + kind.localName(port),
+                        port);
+            }
+        }
+        for (WantedObject object : made.isEmpty() ? List.<WantedObject>of() : puts) {
+            Kind kind = Kind.of(object.key());
+            String device = object.key().name().substring(0, object.key().name().lastIndexOf(Kind.SEPARATOR) + 1);
+            Optional.ofNullable(made.get(kind.path() + device + kind.localName(object.body())))
+                    .ifPresent(port -> present.put(object.key(), port));
+        }
+    }
 
-/** NetBox shows an interface's MAC address only if it is the primary one. */
+    /** NetBox shows an interface's MAC address only if it is the primary one. */
     private void makePrimary(Kind interfaces, List<JsonNode> addresses) throws BackendException {
         Map<Long, Long> byInterface = addresses.stream()
                 .collect(Collectors.toMap(

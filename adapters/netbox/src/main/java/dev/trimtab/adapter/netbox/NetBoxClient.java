@@ -132,15 +132,19 @@ final class NetBoxClient implements SystemClient {
     /** Objects of others are among them, so that the kit never takes one for its own making. */
     @Override
     public Map<ObjectKey, JsonNode> read(URI endpoint, Collection<ObjectKey> keys) throws BackendException {
-return read(endpoint, new Finder(api, context()), keys);
-}
+        return read(endpoint, new Finder(api, context()), keys);
+    }
 
-@Override
-public Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
-return read(endpoint, Finder.of(api, context(), objects), objects.stream().map(WantedObject::key).toList());
-}
+    @Override
+    public Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
+        return read(
+                endpoint,
+                Finder.of(api, context(), objects),
+                objects.stream().map(WantedObject::key).toList());
+    }
 
-private Map<ObjectKey, JsonNode> read(URI endpoint, Finder finder, Collection<ObjectKey> keys) throws BackendException {
+    private Map<ObjectKey, JsonNode> read(URI endpoint, Finder finder, Collection<ObjectKey> keys)
+            throws BackendException {
         Map<ObjectKey, JsonNode> held = new HashMap<>();
         if (isPresent(endpoint)) {
             finder.find(keys).forEach((key, object) -> {

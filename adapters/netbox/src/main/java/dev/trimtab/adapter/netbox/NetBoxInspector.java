@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Compares NetBox with a configuration, and prepares imports. Thread-safe. */
 final class NetBoxInspector implements Inspector {
@@ -71,7 +71,8 @@ final class NetBoxInspector implements Inspector {
 
     private Map<ObjectKey, JsonNode> find(Collection<Item> items) throws BackendException {
         Map<ObjectKey, JsonNode> bodies = items.stream().collect(Collectors.toMap(Item::key, Item::body));
-return new Finder(api, context, bodies).find(items.stream().map(Item::key).toList());
+        return new Finder(api, context, bodies)
+                .find(items.stream().map(Item::key).toList());
     }
 
     /** Deleting a device leaves its cables with one end. */
@@ -145,11 +146,17 @@ return new Finder(api, context, bodies).find(items.stream().map(Item::key).toLis
 
     @Override
     public Discovery discover(TargetId target, JsonNode present) throws BackendException {
-        try { return new Importer(settings, api, context, present).run(); } finally { api.setProgress(""); }
-}
+        try {
+            return new Importer(settings, api, context, present).run();
+        } finally {
+            api.setProgress("");
+        }
+    }
 
-@Override
-public String progress(TargetId target) { return api.progress(); }
+    @Override
+    public String progress(TargetId target) {
+        return api.progress();
+    }
 
     /**
      * Only an object that is as the import describes it is handed over, so an import changes nothing in it but the tags. One that is the
@@ -158,9 +165,13 @@ public String progress(TargetId target) { return api.progress(); }
     @Override
     public void prepareImport(TargetId target, Configuration imported) throws BackendException {
         Collection<Item> items = translation.items(imported);
-Map<ObjectKey, JsonNode> found;
-api.setProgress("comparing " + items.size() + " objects with NetBox");
-try { found = find(items); } finally { api.setProgress(""); }
+        Map<ObjectKey, JsonNode> found;
+        api.setProgress("comparing " + items.size() + " objects with NetBox");
+        try {
+            found = find(items);
+        } finally {
+            api.setProgress("");
+        }
         List<String> granted = new ArrayList<>();
         Map<Kind, List<JsonNode>> own = new TreeMap<>();
         for (Item item : items) {

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Configuration;
@@ -15,6 +14,7 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,13 +42,17 @@ final class NetBoxTranslation implements Translation {
                     "boot",
                     "boot-image",
                     "bmc",
-                    "dhcp", "dhcp6", "bond-mode", "gateway")
+                    "dhcp",
+                    "dhcp6",
+                    "bond-mode",
+                    "gateway")
             .always(
                     "It is for allocation and host configuration, not for NetBox.",
-                    "/organisation/address-space", "/organisation/ipv6-address-space",
+                    "/organisation/address-space",
+                    "/organisation/ipv6-address-space",
                     "/site/prefix/role")
             .always("NetBox has it in the prefixes and addresses of the organisation's sites.", "/organisation/vrf")
-.always("NetBox gets the ports as interfaces of each device of this type.", "/device-type/interface");
+            .always("NetBox gets the ports as interfaces of each device of this type.", "/device-type/interface");
 
     private final URI netbox;
 
@@ -76,25 +80,34 @@ final class NetBoxTranslation implements Translation {
     }
 
     /** Says how to mend two sites with one block. Only sites of different organisations can have that. */
-@Override
-public void combine(Combination all) {
-ConfigNode root = all.configuration();
-Map<String, String> vrfs = new HashMap<>();
-root.list(ORGANISATIONS, "name").forEach(one -> vrfs.put(one.key("name"), one.optionalText("vrf").orElse("")));
-Map<String, ConfigNode> owners = new HashMap<>();
-for (ConfigNode site : vrfs.size() < 2 ? List.<ConfigNode>of() : root.list(SITES, "name")) {
-for (String leaf : AddressItems.BLOCKS) {
-String organisation = site.key("organisation");
-ConfigNode other = site.has(leaf) ? owners.putIfAbsent(site.key(leaf) + " " + vrfs.get(organisation), site) : null;
-if (other != null) {
-all.refuse(netbox, new UntranslatableException(site.path().child(leaf), site.key(leaf), "the site " + other.key("name")
-+ " has the same block, and NetBox has a prefix once in each VRF; set /organisation[name=" + organisation + "]/vrf"));
-}
-}
-}
-}
+    @Override
+    public void combine(Combination all) {
+        ConfigNode root = all.configuration();
+        Map<String, String> vrfs = new HashMap<>();
+        root.list(ORGANISATIONS, "name")
+                .forEach(
+                        one -> vrfs.put(one.key("name"), one.optionalText("vrf").orElse("")));
+        Map<String, ConfigNode> owners = new HashMap<>();
+        for (ConfigNode site : vrfs.size() < 2 ? List.<ConfigNode>of() : root.list(SITES, "name")) {
+            for (String leaf : AddressItems.BLOCKS) {
+                String organisation = site.key("organisation");
+                ConfigNode other =
+                        site.has(leaf) ? owners.putIfAbsent(site.key(leaf) + " " + vrfs.get(organisation), site) : null;
+                if (other != null) {
+                    all.refuse(
+                            netbox,
+                            new UntranslatableException(
+                                    site.path().child(leaf),
+                                    site.key(leaf),
+                                    "the site " + other.key("name")
+                                            + " has the same block, and NetBox has a prefix once in each VRF; set /organisation[name="
+                                            + organisation + "]/vrf"));
+                }
+            }
+        }
+    }
 
-/** The objects of a whole configuration. */
+    /** The objects of a whole configuration. */
     Collection<Item> items(Configuration configuration) throws BackendRefusedException {
         ConfigNode root = ConfigNode.root(configuration.json());
         Map<ObjectKey, Item> items = new TreeMap<>();
@@ -139,9 +152,19 @@ all.refuse(netbox, new UntranslatableException(site.path().child(leaf), site.key
     private List<Item> deviceType(ConfigNode type) throws UntranslatableException {
         Function<String, ObjectKey> manufacturers = name -> Kind.MANUFACTURER.key(netbox, name.strip());
         Item item = new Item(Kind.DEVICE_TYPE.key(netbox, type.key("name")), type)
-.reference("manufacturer", type, "manufacturer", manufacturers, "name").text("model", type, "model").text("part_number", type, "part-number").units("u_height", type, "height").described(type);
-if (type.has("full-depth")) { item.nullable("is_full_depth", type, "full-depth"); }
-return List.of(vocabulary(manufacturers.apply(type.text("manufacturer")), type.path().child("manufacturer")), item);
+                .reference("manufacturer", type, "manufacturer", manufacturers, "name")
+                .text("model", type, "model")
+                .text("part_number", type, "part-number")
+                .units("u_height", type, "height")
+                .described(type);
+        if (type.has("full-depth")) {
+            item.nullable("is_full_depth", type, "full-depth");
+        }
+        return List.of(
+                vocabulary(
+                        manufacturers.apply(type.text("manufacturer")),
+                        type.path().child("manufacturer")),
+                item);
     }
 
     /** A manufacturer, role or VRF. All parts that name it ask for the same object. */

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the fields of adopted objects back what they had, when the model no longer describes them. Used for one change. */
@@ -24,9 +24,9 @@ final class Restoration {
     private static final String MODE = "mode";
 
     /** To remove their leaves is to leave the bond or the VRF, and to be of full depth. */
-private static final Set<String> CLEARED = Set.of("lag", "vrf", "is_full_depth");
+    private static final Set<String> CLEARED = Set.of("lag", "vrf", "is_full_depth");
 
-private final NetBoxApi api;
+    private final NetBoxApi api;
     private final ClientContext context;
     private final ReplacedValues replaced;
     private final Map<Kind, Map<String, JsonNode>> settled = new EnumMap<>(Kind.class);
@@ -59,8 +59,10 @@ private final NetBoxApi api;
         ObjectNode kept = replaced.of(place);
         for (var held : Fields.flat(kind, there).properties()) {
             String field = held.getKey();
-            if (CLEARED.contains(field)) { continue; }
-if (body.has(field)) {
+            if (CLEARED.contains(field)) {
+                continue;
+            }
+            if (body.has(field)) {
                 if (!before.has(field)) {
                     kept.putIfAbsent(field, held.getValue());
                 }

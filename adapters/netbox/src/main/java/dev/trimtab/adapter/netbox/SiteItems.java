@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.netbox;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -10,6 +9,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** The objects of one site. Used once. */
 final class SiteItems {
     static final int MEGABYTES_IN_GIGABYTE = 1000;
-    
 
     private static final JsonNode NULL = NullNode.getInstance();
 
@@ -43,21 +42,26 @@ final class SiteItems {
         for (ConfigNode vlan : site.list("vlan", "name")) {
             inSite(Kind.VLAN, vlan).nullable("vid", vlan, "id");
         }
-        var addresses = new AddressItems(netbox, root.entry(NetBoxTranslation.ORGANISATIONS, "name", site, "organisation"), site, items);
-addresses.prefixes();
-addresses.reservations();
-Map<String, PortItems> ports = new HashMap<>();
-for (ConfigNode device : site.list("device", "name")) {
-ConfigNode type = root.entry(NetBoxTranslation.DEVICE_TYPES, "name", device, "type");
-device(device, type);
-var its = new PortItems(netbox, site, device, type);
-items.addAll(its.all(addresses));
-ports.put(device.key("name"), its);
-}
-for (ConfigNode machine : site.list("virtual-machine", "name")) { machine(machine, addresses); }
-var cables = new CableItems(netbox, site, ports);
-for (ConfigNode cable : site.list("cable", "name")) { items.add(cables.of(cable)); }
-return items;
+        var addresses = new AddressItems(
+                netbox, root.entry(NetBoxTranslation.ORGANISATIONS, "name", site, "organisation"), site, items);
+        addresses.prefixes();
+        addresses.reservations();
+        Map<String, PortItems> ports = new HashMap<>();
+        for (ConfigNode device : site.list("device", "name")) {
+            ConfigNode type = root.entry(NetBoxTranslation.DEVICE_TYPES, "name", device, "type");
+            device(device, type);
+            var its = new PortItems(netbox, site, device, type);
+            items.addAll(its.all(addresses));
+            ports.put(device.key("name"), its);
+        }
+        for (ConfigNode machine : site.list("virtual-machine", "name")) {
+            machine(machine, addresses);
+        }
+        var cables = new CableItems(netbox, site, ports);
+        for (ConfigNode cable : site.list("cable", "name")) {
+            items.add(cables.of(cable));
+        }
+        return items;
     }
 
     private Item add(Item item) {
@@ -75,7 +79,9 @@ return items;
 
     private Item inSite(Kind kind, ConfigNode entry) {
         return add(new Item(keys(kind).apply(entry.key("name")), entry))
-                .displayed(entry).fixed("site", siteId()).described(entry);
+                .displayed(entry)
+                .fixed("site", siteId())
+                .described(entry);
     }
 
     private void site() throws UntranslatableException {
@@ -90,14 +96,16 @@ return items;
                         site,
                         "organisation",
                         object -> TextNode.valueOf(object.at("/tenant/slug").asText(NetBoxTranslation.NO_TENANT)));
-        if (site.has("slug")) { item.text("slug", site, "slug"); }
-if (site.has("location")) { // an address of several lines is no location, and must stay
+        if (site.has("slug")) {
+            item.text("slug", site, "slug");
+        }
+        if (site.has("location")) { // an address of several lines is no location, and must stay
             item.text("physical_address", site, "location");
         }
     }
 
     private void device(ConfigNode device, ConfigNode type) throws UntranslatableException {
-add(NetBoxTranslation.vocabulary(
+        add(NetBoxTranslation.vocabulary(
                 Kind.ROLE.key(netbox, device.text("role")), device.path().child("role")));
         Item item = inSite(Kind.DEVICE, device)
                 .reference("device_type", device, "type", slug -> Kind.DEVICE_TYPE.key(netbox, slug), "slug")
@@ -106,8 +114,10 @@ add(NetBoxTranslation.vocabulary(
                 .text("serial", device, "serial-number")
                 .nullable("asset_tag", device, "asset-tag")
                 .reference("rack", device, "rack", keys(Kind.RACK), () -> site.list("rack", "name"));
-if (device.subtree("unnamed").asBoolean()) { item.fixed("name", NULL); }
-boolean takesUnits = type.subtree("height").asDouble() > 0;
+        if (device.subtree("unnamed").asBoolean()) {
+            item.fixed("name", NULL);
+        }
+        boolean takesUnits = type.subtree("height").asDouble() > 0;
         if (takesUnits) {
             item.units("position", device, "position");
         } else {
@@ -119,10 +129,9 @@ boolean takesUnits = type.subtree("height").asDouble() > 0;
         } else {
             device.subtree("face"); // it means nothing without a position
         }
+    }
 
-        }
-
-private void machine(ConfigNode machine, AddressItems addresses) throws UntranslatableException {
+    private void machine(ConfigNode machine, AddressItems addresses) throws UntranslatableException {
         Item item = inSite(Kind.MACHINE, machine)
                 .reference("device", machine, "device", keys(Kind.DEVICE), () -> site.list("device", "name"))
                 .text("status", machine, "status")
@@ -135,7 +144,8 @@ private void machine(ConfigNode machine, AddressItems addresses) throws Untransl
         for (ConfigNode entry : machine.list("interface", "name")) {
             ObjectKey key = Kind.MACHINE_INTERFACE.key(netbox, name, machine.key("name"), entry.key("name"));
             add(new Item(key, entry))
-                    .displayed(entry).fixed("virtual_machine", item.key().reference())
+                    .displayed(entry)
+                    .fixed("virtual_machine", item.key().reference())
                     .reference("untagged_vlan", entry, "vlan", keys(Kind.VLAN), () -> site.list("vlan", "name"))
                     .described(entry);
             addresses.ofInterface(machine, entry, key);
@@ -148,5 +158,5 @@ private void machine(ConfigNode machine, AddressItems addresses) throws Untransl
             return null;
         }
         return megabytes == 0 ? NULL : LongNode.valueOf(megabytes / MEGABYTES_IN_GIGABYTE);
-}
+    }
 }

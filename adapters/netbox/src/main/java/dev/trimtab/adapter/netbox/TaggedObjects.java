@@ -22,10 +22,12 @@ final class TaggedObjects {
             if (kind == Kind.BLOCK || kind == Kind.PORT || kind == Kind.MACHINE_MAC) {
                 continue; // another kind has the same collection
             }
-            if (Kind.CABLED.contains(kind) || (kind == Kind.VRF && context.accepted(kind.objectKind(), api.url()).isEmpty())) {
-continue; // the token need not be able to view these
-}
-for (JsonNode object : api.list(kind.path(), "tag", List.of(api.tag()), FIELDS)) {
+            if (Kind.CABLED.contains(kind)
+                    || (kind == Kind.VRF
+                            && context.accepted(kind.objectKind(), api.url()).isEmpty())) {
+                continue; // the token need not be able to view these
+            }
+            for (JsonNode object : api.list(kind.path(), "tag", List.of(api.tag()), FIELDS)) {
                 boolean isPort = kind == Kind.SUBINTERFACE && Port.isHardware(object);
                 if (api.isTagged(object)
                         && !isPort

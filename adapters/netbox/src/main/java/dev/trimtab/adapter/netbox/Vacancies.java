@@ -103,7 +103,9 @@ final class Vacancies {
     /** A place of the object's own in 240.0.0.0/4, which RFC 1112 reserves, or in 100::/64 (RFC 6666). */
     private static ObjectNode reserved(Kind kind, JsonNode object) {
         long id = NetBoxApi.id(object);
-if (kind.localName(object).contains(":")) { return fields().put(kind.nameField(), "100::%x:%x/128".formatted(id >> 16 & 0xffff, id & 0xffff)); }
+        if (kind.localName(object).contains(":")) {
+            return fields().put(kind.nameField(), "100::%x:%x/128".formatted(id >> 16 & 0xffff, id & 0xffff));
+        }
         return fields().put(
                         kind.nameField(),
                         "%d.%d.%d.%d/32".formatted(240 + (id >> 24 & 7), id >> 16 & 255, id >> 8 & 255, id & 255));
@@ -116,7 +118,11 @@ if (kind.localName(object).contains(":")) { return fields().put(kind.nameField()
             ports(cable.body()).forEach(port -> {
                 ObjectKey key = Kind.referredTo(port, cable.key().endpoint());
                 if (key != null) {
-                    context.identifier(key).ifPresent(id -> taken.put(CableItems.place(Fields.termination(Kind.of(key).objectType(), id)), cable.key()));
+                    context.identifier(key)
+                            .ifPresent(id -> taken.put(
+                                    CableItems.place(
+                                            Fields.termination(Kind.of(key).objectType(), id)),
+                                    cable.key()));
                 }
             });
         }
@@ -128,8 +134,7 @@ if (kind.localName(object).contains(":")) { return fields().put(kind.nameField()
                         && sets(cable, end)
                         && there.path(end)
                                 .valueStream()
-                                .map(termination ->
-                                        taken.get(CableItems.place(termination)))
+                                .map(termination -> taken.get(CableItems.place(termination)))
                                 .anyMatch(taker -> taker != null && !taker.equals(cable.key()))) {
                     vacated.putArray(end);
                 }

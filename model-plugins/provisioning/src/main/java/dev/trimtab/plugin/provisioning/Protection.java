@@ -56,7 +56,9 @@ final class Protection {
         Stream.concat(
                         Stream.of(
                                 "name",
-                                "block", "ipv6-block", "rack/name",
+                                "block",
+                                "ipv6-block",
+                                "rack/name",
                                 "vlan/name",
                                 "prefix/name",
                                 "reservation/name",
@@ -67,7 +69,8 @@ final class Protection {
                                                 "interface/name",
                                                 "interface/mac-address",
                                                 "interface/address/prefix",
-                                                "interface/public-address/ip", "interface/public-ipv6-address/ip")
+                                                "interface/public-address/ip",
+                                                "interface/public-ipv6-address/ip")
                                         .map(leaf -> host + leaf)))
                 .forEach(leaf -> watched.put(Path.parse("/site/" + leaf), paths(site)));
         watched.put(Path.parse("/site/device/type"), paths(site, "/device-type/interface/name"));
@@ -113,7 +116,7 @@ final class Protection {
             }
             switch (last(leaf).name()) {
                 case "name", "prefix", "ip" -> nodes.add(leaf.parent());
-                case "block", "ipv6-block",  "mac-address" -> nodes.add(leaf);
+                case "block", "ipv6-block", "mac-address" -> nodes.add(leaf);
                 case "url" -> nodes.addAll(projects(leaf.parent().parent()));
                 default -> {}
             }

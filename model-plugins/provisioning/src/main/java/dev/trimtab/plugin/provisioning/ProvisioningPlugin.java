@@ -1,8 +1,5 @@
 package dev.trimtab.plugin.provisioning;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
@@ -11,20 +8,26 @@ import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import dev.trimtab.model.YangResources;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Model {@code provisioning} 1.0.0. All its constraints but {@link Protection} and {@link NewWrites} are in the YANG. The engine brings the modules that it imports. */
 public final class ProvisioningPlugin implements ModelPlugin {
     public static final ModelId ID = new ModelId("provisioning", "1.0.0");
 
     private static final Map<Path, Set<Path>> WATCHED = Stream.of(Protection.WATCHED, NewWrites.WATCHED)
-.flatMap(watched -> watched.entrySet().stream())
-.collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue,
-(some, more) -> Stream.concat(some.stream(), more.stream()).collect(Collectors.toUnmodifiableSet())));
+            .flatMap(watched -> watched.entrySet().stream())
+            .collect(Collectors.toUnmodifiableMap(
+                    Map.Entry::getKey,
+                    Map.Entry::getValue,
+                    (some, more) ->
+                            Stream.concat(some.stream(), more.stream()).collect(Collectors.toUnmodifiableSet())));
 
-private final ModelDescription description = new ModelDescription(
+    private final ModelDescription description = new ModelDescription(
             ID,
             "Provisioning: sites with their hardware, networks and clusters",
             new YangResources(ProvisioningPlugin.class.getClassLoader())
@@ -48,9 +51,13 @@ private final ModelDescription description = new ModelDescription(
 
     @Override
     public List<Violation> validate(TargetId target, ProposedChange change) {
-        if (change.isAutomaticUndo()) { return List.of(); }
-List<Violation> violations = new ArrayList<>(new Protection(change).violations());
-if (!change.isUndo()) { violations.addAll(new NewWrites(change).violations()); }
-return violations;
+        if (change.isAutomaticUndo()) {
+            return List.of();
+        }
+        List<Violation> violations = new ArrayList<>(new Protection(change).violations());
+        if (!change.isUndo()) {
+            violations.addAll(new NewWrites(change).violations());
+        }
+        return violations;
     }
 }

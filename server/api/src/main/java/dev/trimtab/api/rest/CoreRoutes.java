@@ -155,7 +155,7 @@ final class CoreRoutes {
                         POST,
                         session.guarded(Action.CHANGE, imports::commit)));
         routes.get("/api/v1/targets/{target}/import/progress", session.guarded(Action.READ, imports::progress));
-routes.get("/api/v1/backup", session.administers(new BackupResource(services.backups())::get));
+        routes.get("/api/v1/backup", session.administers(new BackupResource(services.backups())::get));
         var find = new FindResource(configurations);
         routes.get("/api/v1/targets/{target}/references", session.known(find::references));
         routes.get("/api/v1/search", session.known(find::search));

@@ -1,7 +1,5 @@
 package dev.trimtab.api.rest;
 
-import java.net.URI;
-import java.util.regex.Pattern;
 import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.api.rest.http.JettyProblems;
 import dev.trimtab.store.node.ClusterTls;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.client.Destination;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Origin;
@@ -40,7 +39,7 @@ final class LeaderProxy extends ProxyHandler {
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private static final Pattern IMPORT = Pattern.compile("/api/v1/targets/[^/]+/import");
-private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /** Each stream of events and each request that waits for a backend has one. */
     private static final int CONNECTIONS_MAX = 4096;
 
@@ -118,9 +117,9 @@ private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
                 .path(uri.getPathQuery())
                 .onRequestBegin(_ -> request.setAttribute(IS_SENT, true));
         if (IMPORT.matcher(uri.getPath()).matches()) {
-forwarded.idleTimeout(0, TimeUnit.SECONDS); // it takes as long as the backend is large
-}
-underWay.put(forwarded, leader);
+            forwarded.idleTimeout(0, TimeUnit.SECONDS); // it takes as long as the backend is large
+        }
+        underWay.put(forwarded, leader);
         return forwarded.onComplete(_ -> underWay.remove(forwarded));
     }
 

@@ -205,12 +205,12 @@ public final class BackendService {
     }
 
     /** How far an import is, as a line for people; empty if the backend does not tell. For those who may import. */
-public String importProgress(Principal principal, TargetId target, String backend) {
-requireChangeOfAll(principal, target);
-return backends.importProgress(target, backend);
-}
+    public String importProgress(Principal principal, TargetId target, String backend) {
+        requireChangeOfAll(principal, target);
+        return backends.importProgress(target, backend);
+    }
 
-private VisibleTarget requireChangeOfAll(Principal principal, TargetId target) {
+    private VisibleTarget requireChangeOfAll(Principal principal, TargetId target) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         if (!reads.mayChangeAll(principal, target)) {
             throw new Failure.Denied(principal.subject() + " may not change all of target " + target).asException();

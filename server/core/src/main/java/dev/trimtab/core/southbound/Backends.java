@@ -38,9 +38,11 @@ public interface Backends {
     default void prepareImport(TargetId target, String backend, String json) {}
 
     /** How far an import from one backend is, as a line for people; empty if it does not tell. Fails as {@link #read} does. */
-default String importProgress(TargetId target, String backend) { return ""; }
+    default String importProgress(TargetId target, String backend) {
+        return "";
+    }
 
-/** An import is committed, or had nothing to change. What an adapter has refused is sent again now; no drift is corrected. */
+    /** An import is committed, or had nothing to change. What an adapter has refused is sent again now; no drift is corrected. */
     default void imported(TargetId target) {}
 
     /** What the target's adapters say is not sent as it is written; empty for devices, and until an adapter has answered. */

@@ -225,10 +225,12 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-public String importProgress(TargetId target, String backend) { return watch(target, backend).importProgress(); }
+    public String importProgress(TargetId target, String backend) {
+        return watch(target, backend).importProgress();
+    }
 
-@Override
-public void imported(TargetId target) {
+    @Override
+    public void imported(TargetId target) {
         backends(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::imported));
     }
 

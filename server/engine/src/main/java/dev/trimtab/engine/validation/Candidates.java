@@ -55,7 +55,7 @@ sealed interface Candidates {
         Containment containment =
                 pool.containments().isEmpty() ? null : pool.containments().getFirst();
         boolean isIpv6 = given == null ? wanted.length() > Integer.SIZE : given.bits() > Integer.SIZE;
-IpPrefix subnet = containment == null ? null : containment.prefix(leaf, isIpv6);
+        IpPrefix subnet = containment == null ? null : containment.prefix(leaf, isIpv6);
         IpPrefix from = given == null ? subnet : given;
         if (from == null) {
             throw new Failure.FailedPrecondition("cannot allocate " + path
@@ -146,11 +146,13 @@ IpPrefix subnet = containment == null ? null : containment.prefix(leaf, isIpv6);
         public @Nullable String after(String value, String obstacle) {
             IpPrefix tried = requireNonNull(IpPrefix.parse(value));
             RangeSet<BigInteger> inTheWay = reserved.subRangeSet(range(tried));
-if (!inTheWay.isEmpty()) {
-BigInteger end = requireNonNull(reserved.rangeContaining(inTheWay.span().upperEndpoint().subtract(BigInteger.ONE))).upperEndpoint();
-return within(new IpPrefix(end.subtract(BigInteger.ONE), tried.length(), tried.bits()).next());
-}
-IpPrefix taken = IpPrefix.parse(obstacle);
+            if (!inTheWay.isEmpty()) {
+                BigInteger end = requireNonNull(reserved.rangeContaining(
+                                inTheWay.span().upperEndpoint().subtract(BigInteger.ONE)))
+                        .upperEndpoint();
+                return within(new IpPrefix(end.subtract(BigInteger.ONE), tried.length(), tried.bits()).next());
+            }
+            IpPrefix taken = IpPrefix.parse(obstacle);
             return within((taken != null && taken.contains(tried) ? taken : tried)
                     .next()
                     .withLength(tried.length()));
@@ -173,11 +175,12 @@ IpPrefix taken = IpPrefix.parse(obstacle);
         @Override
         public boolean isOffered(String value) {
             IpPrefix parsed = requireNonNull(IpPrefix.parse(value));
-            return (length == 0 ? subnet.isHost(parsed) : parsed.length() == length) && !reserved.intersects(range(parsed));
-}
+            return (length == 0 ? subnet.isHost(parsed) : parsed.length() == length)
+                    && !reserved.intersects(range(parsed));
+        }
 
-private static Range<BigInteger> range(IpPrefix prefix) {
-return Range.closedOpen(prefix.first(), prefix.first().add(prefix.size()));
-}
+        private static Range<BigInteger> range(IpPrefix prefix) {
+            return Range.closedOpen(prefix.first(), prefix.first().add(prefix.size()));
+        }
     }
 }

@@ -1,9 +1,8 @@
 package dev.trimtab.engine.validation;
 
-import dev.trimtab.engine.type.LeafType;
-import java.util.regex.Pattern;
 import dev.trimtab.engine.schema.ConstraintStatement;
 import dev.trimtab.engine.type.IpPrefix;
+import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.xpath.Operand;
 import dev.trimtab.engine.xpath.XNode;
 import java.math.BigDecimal;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Claim {
     private static final BigDecimal SPAN_MAX = BigDecimal.valueOf(1024);
-private static final BigDecimal HALF = new BigDecimal("0.5");
-private static final Pattern LENGTH = Pattern.compile("\\d{1,9}(\\.\\d+)?");
+    private static final BigDecimal HALF = new BigDecimal("0.5");
+    private static final Pattern LENGTH = Pattern.compile("\\d{1,9}(\\.\\d+)?");
 
     private final boolean isPrefix;
     private final String rule;
     private final String message;
     private final List<Operand> per;
     private final List<Operand> span;
-private final BigDecimal step;
+    private final BigDecimal step;
     private final List<KeyIndex> peers;
 
     private record Key(Object taken, Object scope) {}
@@ -46,8 +46,8 @@ private final BigDecimal step;
         this.per = operands.all(statement, "per");
         this.span = operands.all(statement, "span");
         this.peers = peers;
-LeafType type = operands.leaf().type();
-this.step = type == null || type.resolved().members().isEmpty() ? BigDecimal.ONE : HALF;
+        LeafType type = operands.leaf().type();
+        this.step = type == null || type.resolved().members().isEmpty() ? BigDecimal.ONE : HALF;
         if (!span.isEmpty() && !Pool.isInteger(operands.leaf())) {
             throw operands.fault(statement, "only an integer has a span");
         }
@@ -109,15 +109,15 @@ this.step = type == null || type.resolved().members().isEmpty() ? BigDecimal.ONE
     }
 
     private List<Object> spanned(XNode leaf, BigDecimal first) {
-List<String> given = span.getFirst().texts(leaf);
-boolean isGiven = !given.isEmpty() && LENGTH.matcher(given.getFirst()).matches();
-BigDecimal end = first.add(isGiven ? new BigDecimal(given.getFirst()).min(SPAN_MAX) : BigDecimal.ONE);
-List<Object> values = new ArrayList<>();
-for (BigDecimal next = first; next.compareTo(end) < 0; next = next.add(step)) {
-values.add(next.stripTrailingZeros().toPlainString());
-}
-return values;
-}
+        List<String> given = span.getFirst().texts(leaf);
+        boolean isGiven = !given.isEmpty() && LENGTH.matcher(given.getFirst()).matches();
+        BigDecimal end = first.add(isGiven ? new BigDecimal(given.getFirst()).min(SPAN_MAX) : BigDecimal.ONE);
+        List<Object> values = new ArrayList<>();
+        for (BigDecimal next = first; next.compareTo(end) < 0; next = next.add(step)) {
+            values.add(next.stripTrailingZeros().toPlainString());
+        }
+        return values;
+    }
 
     /** Another leaf that conflicts with {@code leaf} if that has {@code value}; null if there is none. The leaf need not exist. */
     @Nullable XNode conflict(XNode leaf, String value, ConstraintIndexes indexes) {

@@ -34,22 +34,24 @@ record Pool(XSchema leaf, List<Claim> claims, List<Containment> containments) {
     }
 
     /** An integer, or a union of an integer and a decimal. */
-static boolean isInteger(XSchema leaf) {
-return integerType(leaf) != null;
-}
+    static boolean isInteger(XSchema leaf) {
+        return integerType(leaf) != null;
+    }
 
-/** The type of the integers that a leaf takes; null if it takes none. */
-static @Nullable LeafType integerType(XSchema leaf) {
-LeafType type = leaf.type();
-if (type == null) { return null; }
-List<LeafType> members = type.resolved().members();
-boolean hasHalves = members.size() == 2 && members.getLast().resolved().base() == LeafType.Base.DECIMAL64;
-LeafType whole = (hasHalves ? members.getFirst() : type).resolved();
-return switch (whole.base()) {
-case INT8, INT16, INT32, INT64, UINT8, UINT16, UINT32, UINT64 -> whole;
-default -> null;
-};
-}
+    /** The type of the integers that a leaf takes; null if it takes none. */
+    static @Nullable LeafType integerType(XSchema leaf) {
+        LeafType type = leaf.type();
+        if (type == null) {
+            return null;
+        }
+        List<LeafType> members = type.resolved().members();
+        boolean hasHalves = members.size() == 2 && members.getLast().resolved().base() == LeafType.Base.DECIMAL64;
+        LeafType whole = (hasHalves ? members.getFirst() : type).resolved();
+        return switch (whole.base()) {
+            case INT8, INT16, INT32, INT64, UINT8, UINT16, UINT32, UINT64 -> whole;
+            default -> null;
+        };
+    }
 
     /** Whether it is an integer that is used once, or an address or prefix. A key cannot be allocated: it is part of its own path. */
     boolean canAllocate() {

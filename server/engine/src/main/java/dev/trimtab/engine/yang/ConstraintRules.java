@@ -9,10 +9,17 @@ import java.util.TreeSet;
 final class ConstraintRules {
     private static final Set<String> LEAF = Set.of("leaf");
     private static final Map<String, Set<String>> PARENTS = Map.ofEntries(
-Map.entry("exclusive", LEAF), Map.entry("disjoint", LEAF), Map.entry("inside", LEAF), Map.entry("refers-to", LEAF),
-Map.entry("per", Set.of("exclusive", "disjoint")), Map.entry("span", Set.of("exclusive")), Map.entry("reserved", Set.of("inside")),
-Map.entry("through", Set.of("reserved")), Map.entry("model", Set.of("refers-to")), Map.entry("target", Set.of("refers-to")),
-Map.entry("message", Set.of("exclusive", "disjoint", "inside", "refers-to")));
+            Map.entry("exclusive", LEAF),
+            Map.entry("disjoint", LEAF),
+            Map.entry("inside", LEAF),
+            Map.entry("refers-to", LEAF),
+            Map.entry("per", Set.of("exclusive", "disjoint")),
+            Map.entry("span", Set.of("exclusive")),
+            Map.entry("reserved", Set.of("inside")),
+            Map.entry("through", Set.of("reserved")),
+            Map.entry("model", Set.of("refers-to")),
+            Map.entry("target", Set.of("refers-to")),
+            Map.entry("message", Set.of("exclusive", "disjoint", "inside", "refers-to")));
 
     private ConstraintRules() {}
 

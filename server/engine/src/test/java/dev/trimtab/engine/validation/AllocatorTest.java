@@ -1,6 +1,5 @@
 package dev.trimtab.engine.validation;
 
-import java.util.function.BiFunction;
 import static dev.trimtab.engine.validation.ExampleSite.BERLIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,26 +90,32 @@ class AllocatorTest {
     }
 
     @Test
-void skipsRangesAndWhatOthersUseInBothFamilies() {
-var site = new ExampleSite();
-site.put(BERLIN + "/ipv6-block", "'2001:DB8:0:100::/56'");
-site.put(BERLIN + "/prefix[name=six]", "{'cidr':'2001:db8:0:100::/64'}");
-site.put(BERLIN + "/reservation[name=pool]", "{'prefix':'six','ip':'2001:db8:0:100::1','last':'2001:db8:0:100:0:ffff:ffff:ffff'}");
-site.put(BERLIN + "/reservation[name=theirs]", "{'prefix':'six','ip':'2001:db8:0:100:1::','external':true}");
-site.put(BERLIN + "/reservation[name=net]", "{'ip':'10.0.3.130','last':'10.0.3.170','external':true}");
-site.put(BERLIN + "/reservation[name=also]", "{'prefix':'mgmt','ip':'10.0.0.134','external':true}");
-site.putUnchecked(BERLIN + "/device[name=node1]/interface[name=eno1]/address[prefix=six]", "{}");
-var own = new Allocator(new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), site.root(), site.indexes(), null);
-BiFunction<String, Integer, Object> next = (path, length) -> own.allocate(ExampleSite.at(BERLIN + path), new Allocation("", length)).body();
+    void skipsRangesAndWhatOthersUseInBothFamilies() {
+        var site = new ExampleSite();
+        site.put(BERLIN + "/ipv6-block", "'2001:DB8:0:100::/56'");
+        site.put(BERLIN + "/prefix[name=six]", "{'cidr':'2001:db8:0:100::/64'}");
+        site.put(
+                BERLIN + "/reservation[name=pool]",
+                "{'prefix':'six','ip':'2001:db8:0:100::1','last':'2001:db8:0:100:0:ffff:ffff:ffff'}");
+        site.put(BERLIN + "/reservation[name=theirs]", "{'prefix':'six','ip':'2001:db8:0:100:1::','external':true}");
+        site.put(BERLIN + "/reservation[name=net]", "{'ip':'10.0.3.130','last':'10.0.3.170','external':true}");
+        site.put(BERLIN + "/reservation[name=also]", "{'prefix':'mgmt','ip':'10.0.0.134','external':true}");
+        site.putUnchecked(BERLIN + "/device[name=node1]/interface[name=eno1]/address[prefix=six]", "{}");
+        var own = new Allocator(
+                new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), site.root(), site.indexes(), null);
+        BiFunction<String, Integer, Object> next =
+                (path, length) -> own.allocate(ExampleSite.at(BERLIN + path), new Allocation("", length))
+                        .body();
 
-assertThat(next.apply("/device[name=node1]/interface[name=eno1]/address[prefix=six]/ip", 0)).isEqualTo("2001:db8:0:100:1::1");
-assertThat(next.apply("/prefix[name=six]/gateway", 0)).isEqualTo("2001:db8:0:100::1");
-assertThat(next.apply("/prefix[name=x]/cidr", 64)).isEqualTo("2001:db8:0:101::/64");
-assertThat(next.apply("/prefix[name=y]/cidr", 27)).isEqualTo("10.0.3.192/27");
-}
+        assertThat(next.apply("/device[name=node1]/interface[name=eno1]/address[prefix=six]/ip", 0))
+                .isEqualTo("2001:db8:0:100:1::1");
+        assertThat(next.apply("/prefix[name=six]/gateway", 0)).isEqualTo("2001:db8:0:100::1");
+        assertThat(next.apply("/prefix[name=x]/cidr", 64)).isEqualTo("2001:db8:0:101::/64");
+        assertThat(next.apply("/prefix[name=y]/cidr", 27)).isEqualTo("10.0.3.192/27");
+    }
 
-@Test
-void allocatesIpv6InItsCanonicalForm() {
+    @Test
+    void allocatesIpv6InItsCanonicalForm() {
         LoadedModel model = Models.inline("""
                 import ietf-inet-types { prefix inet; } import trimtab-constraints { prefix tc; }
                 leaf net { type inet:ip-prefix; }

@@ -1,7 +1,5 @@
 package dev.trimtab.engine.validation;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static dev.trimtab.engine.validation.ExampleSite.BERLIN;
 import static dev.trimtab.engine.validation.ExampleSite.VALIDATOR;
 import static java.util.Objects.requireNonNull;
@@ -11,7 +9,9 @@ import com.sun.management.ThreadMXBean;
 import dev.trimtab.model.Violation;
 import dev.trimtab.testing.Scale;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
@@ -75,31 +75,41 @@ class ProvisioningModelTest {
     }
 
     @Test
-void takesHalfUnitsHalfDepthBondsAndGatewaysOutsideTheSubnet() {
-var site = new ExampleSite();
-site.put("/device-type[name=half]", "{'manufacturer':'m','model':'h','height':'0.5','full-depth':false}");
-String half = "{'type':'half','role':'pdu','rack':'rack1','position':%s,'face':'%s'}";
-site.put(full("device[name=a]"), half.formatted("1", "front"));
-site.put(full("device[name=b]"), half.formatted("'1.5'", "front"));
-site.put(full("device[name=c]"), half.formatted("1", "rear"));
-site.put(full("device[name=d]"), """
+    void takesHalfUnitsHalfDepthBondsAndGatewaysOutsideTheSubnet() {
+        var site = new ExampleSite();
+        site.put("/device-type[name=half]", "{'manufacturer':'m','model':'h','height':'0.5','full-depth':false}");
+        String half = "{'type':'half','role':'pdu','rack':'rack1','position':%s,'face':'%s'}";
+        site.put(full("device[name=a]"), half.formatted("1", "front"));
+        site.put(full("device[name=b]"), half.formatted("'1.5'", "front"));
+        site.put(full("device[name=c]"), half.formatted("1", "rear"));
+        site.put(full("device[name=d]"), """
     {'type':'half','role':'server','interface':[{'name':'bond0','type':'lag'},{'name':'e','type':'lte','bond':'bond0'},
      {'name':'up','parent':'bond0','vlan':'MGMT','public-address':{'ip':'203.0.113.9','subnet':'203.0.113.9/32','gateway':'192.0.2.1'},
       'public-ipv6-address':{'ip':'2001:db8::9','subnet':'2001:db8::/64','gateway':'fe80::1'}}]}""");
-site.put(full("cable[name=x]"), "{'a':{'device':'d','interface':'e'},'b':{'device':'leaf2','interface':'swp9'}}");
+        site.put(
+                full("cable[name=x]"),
+                "{'a':{'device':'d','interface':'e'},'b':{'device':'leaf2','interface':'swp9'}}");
 
-assertThat(refusals(site, "device[name=e]", half.formatted("'1.0'", "rear"))).singleElement().asString().startsWith("A rack unit holds one device");
-assertThat(refusals(site, "/device-type[name=half]/full-depth", null)).isNotEmpty();
-assertThat(refusals(site, "device[name=c]/face", "'front'")).isNotEmpty();
-assertThat(refusals(site, "device[name=d]/interface[name=e]", null)).singleElement().asString().startsWith("The device has no port");
-assertThat(refusals(site, "device[name=node1]/position", "40")).hasSize(1);
-}
+        assertThat(refusals(site, "device[name=e]", half.formatted("'1.0'", "rear")))
+                .singleElement()
+                .asString()
+                .startsWith("A rack unit holds one device");
+        assertThat(refusals(site, "/device-type[name=half]/full-depth", null)).isNotEmpty();
+        assertThat(refusals(site, "device[name=c]/face", "'front'")).isNotEmpty();
+        assertThat(refusals(site, "device[name=d]/interface[name=e]", null))
+                .singleElement()
+                .asString()
+                .startsWith("The device has no port");
+        assertThat(refusals(site, "device[name=node1]/position", "40")).hasSize(1);
+    }
 
-private static List<String> refusals(ExampleSite site, String path, @Nullable String json) {
-return VALIDATOR.validate(site.indexes(), site.change(full(path), json)).violations().stream().map(Violation::message).toList();
-}
+    private static List<String> refusals(ExampleSite site, String path, @Nullable String json) {
+        return VALIDATOR.validate(site.indexes(), site.change(full(path), json)).violations().stream()
+                .map(Violation::message)
+                .toList();
+    }
 
-/** Allocated bytes stand for work: they do not depend on the machine's speed. */
+    /** Allocated bytes stand for work: they do not depend on the machine's speed. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         prefix[name=x] | {'cidr':'10.0.3.128/25'}

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.gnmi;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
@@ -18,7 +16,9 @@ import dev.trimtab.proto.v1.InspectRequest.Purpose;
 import dev.trimtab.proto.v1.InspectResponse;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -54,16 +54,18 @@ final class GnmiInspection implements Inspection {
                 .map(one -> new Violation(Path.parse(one.getPath()), one.getRule(), null, one.getMessage(), null))
                 .toList();
         Map<Path, Path> standIns = new HashMap<>();
-answer.getStandInsMap().forEach((entry, node) -> standIns.put(Path.parse(entry), Path.parse(node)));
-return new Discovery(answer.getConfiguration(), leftOut, Set.copyOf(answer.getSeparableList()), standIns);
-}
+        answer.getStandInsMap().forEach((entry, node) -> standIns.put(Path.parse(entry), Path.parse(node)));
+        return new Discovery(answer.getConfiguration(), leftOut, Set.copyOf(answer.getSeparableList()), standIns);
+    }
 
-@Override
-public String progress() throws BackendUnavailableException {
-try { return ask(Purpose.PURPOSE_PROGRESS, "").getProgress(); }
-catch (BackendRefusedException _) { return ""; // an older adapter does not know the question
-}
-}
+    @Override
+    public String progress() throws BackendUnavailableException {
+        try {
+            return ask(Purpose.PURPOSE_PROGRESS, "").getProgress();
+        } catch (BackendRefusedException _) {
+            return ""; // an older adapter does not know the question
+        }
+    }
 
     @Override
     public void prepareImport(String imported) throws BackendRefusedException, BackendUnavailableException {
@@ -80,9 +82,11 @@ catch (BackendRefusedException _) { return ""; // an older adapter does not know
         request.getPrefixBuilder().setTarget(target.value());
         try {
             var stub = gNMIGrpc.newBlockingStub(connection.channel());
-// An import takes as long as the system is large. The connection's keep-alive finds an adapter that has died.
-boolean isImport = purpose == Purpose.PURPOSE_DISCOVER || purpose == Purpose.PURPOSE_PREPARE_IMPORT;
-var answer = (isImport ? stub : stub.withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)).get(request.build());
+            // An import takes as long as the system is large. The connection's keep-alive finds an adapter that has
+            // died.
+            boolean isImport = purpose == Purpose.PURPOSE_DISCOVER || purpose == Purpose.PURPOSE_PREPARE_IMPORT;
+            var answer = (isImport ? stub : stub.withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                    .get(request.build());
             return SetExtension.inspectResponse(answer.getExtensionList())
                     .orElseThrow(() -> new BackendRefusedException("the adapter does not inspect its systems"));
         } catch (StatusRuntimeException e) {

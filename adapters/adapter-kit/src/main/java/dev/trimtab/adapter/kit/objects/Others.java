@@ -23,7 +23,8 @@ final class Others {
 
     /** What others have at an endpoint under the names of objects that are about to be sent. */
     Map<ObjectKey, ObjectNode> found(Ledger ledger, URI endpoint, List<WantedObject> puts) throws BackendException {
-        List<WantedObject> unknown = puts.stream().filter(object -> object.key().kind().isReadable() && !ledger.knows(object.key()))
+        List<WantedObject> unknown = puts.stream()
+                .filter(object -> object.key().kind().isReadable() && !ledger.knows(object.key()))
                 .toList();
         Map<ObjectKey, ObjectNode> found = new HashMap<>();
         if (!unknown.isEmpty()) {

@@ -106,11 +106,11 @@ public interface SystemClient extends AutoCloseable {
     Map<ObjectKey, JsonNode> read(URI endpoint, Collection<ObjectKey> keys) throws BackendException;
 
     /** As {@link #read}, for objects that are not in the ledger yet. For a system whose name for an object is in its body, not its key. */
-default Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
-return read(endpoint, objects.stream().map(WantedObject::key).toList());
-}
+    default Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
+        return read(endpoint, objects.stream().map(WantedObject::key).toList());
+    }
 
-/** Whether what a system holds is what it was given. Systems add members of their own and leave out empty ones. */
+    /** Whether what a system holds is what it was given. Systems add members of their own and leave out empty ones. */
     default boolean isHeld(JsonNode sent, JsonNode held) {
         return Holding.isHeld(sent, held);
     }

@@ -67,7 +67,16 @@ final class Ansible {
     private static ObjectNode variables(Site site) {
         ObjectNode variables = Members.object();
         ObjectNode facts = variables.putObject("site").put("domain", site.domain());
-        Members.copy(site.node(), facts, "name", "display-name", "description", "organisation", "location", "block", "ipv6-block");
+        Members.copy(
+                site.node(),
+                facts,
+                "name",
+                "display-name",
+                "description",
+                "organisation",
+                "location",
+                "block",
+                "ipv6-block");
         facts.set("dns_forwarders", Members.array(site.services().texts("dns-forwarder")));
         facts.set("ntp_servers", Members.array(site.services().texts("ntp-server")));
         ObjectNode vlans = facts.putObject("vlans");
@@ -94,7 +103,14 @@ final class Ansible {
         Members.copy(host.node(), facts, "device", "cpus", "memory", "disk");
         ObjectNode interfaces = facts.putObject("interfaces");
         for (Interface each : host.interfaces()) {
-            ObjectNode entry = Members.copy(each.node(), interfaces.putObject(each.name()), "description", "type", "parent", "bond", "bond-mode");
+            ObjectNode entry = Members.copy(
+                    each.node(),
+                    interfaces.putObject(each.name()),
+                    "description",
+                    "type",
+                    "parent",
+                    "bond",
+                    "bond-mode");
             each.mac().ifPresent(mac -> entry.put("mac_address", mac));
             each.vlan().ifPresent(id -> entry.put("vlan", id));
             if (each.isBmc()) {
@@ -103,8 +119,10 @@ final class Ansible {
             if (each.usesDhcp()) {
                 entry.put("dhcp", true);
             }
-            if (each.usesDhcp6()) { entry.put("dhcp6", true); }
-ArrayNode addresses = entry.putArray("addresses");
+            if (each.usesDhcp6()) {
+                entry.put("dhcp6", true);
+            }
+            ArrayNode addresses = entry.putArray("addresses");
             each.addresses().forEach(address -> addresses.add(address.withLength()));
             each.publicAddresses().forEach(address -> addresses.add(address.withLength()));
         }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class Dhcp {
     private static final int OPTION_BYTES_MAX = 254;
     private static final int IPV6_LENGTH_MIN = 64;
-private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
+    private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
 
     private Dhcp() {}
 
@@ -32,12 +32,17 @@ private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
             lines.add("dhcp-option=option:ntp-server," + String.join(",", timeServers));
         }
         String timeServers6 = bracketed(site.services().texts("ntp-server"));
-if (!timeServers6.isEmpty()) { lines.add("dhcp-option=option6:ntp-server" + timeServers6); }
-for (ConfigNode node : site.node().list("prefix", "name")) {
-Prefix prefix = site.prefixNamed(node.key("name"));
-if (isServed(prefix)) { lines.addAll(prefix.cidr().bits() == Integer.SIZE ? subnet(site, prefix) : subnet6(site, prefix)); }
-else { node.notSent("cidr", "It gets no DHCP: dnsmasq serves no IPv6 prefix that is shorter than /64."); }
-}
+        if (!timeServers6.isEmpty()) {
+            lines.add("dhcp-option=option6:ntp-server" + timeServers6);
+        }
+        for (ConfigNode node : site.node().list("prefix", "name")) {
+            Prefix prefix = site.prefixNamed(node.key("name"));
+            if (isServed(prefix)) {
+                lines.addAll(prefix.cidr().bits() == Integer.SIZE ? subnet(site, prefix) : subnet6(site, prefix));
+            } else {
+                node.notSent("cidr", "It gets no DHCP: dnsmasq serves no IPv6 prefix that is shorter than /64.");
+            }
+        }
         Map<String, List<String>> boots = new TreeMap<>();
         List<String> reservations = new ArrayList<>();
         for (Host host : site.hosts()) {
@@ -75,29 +80,40 @@ else { node.notSent("cidr", "It gets no DHCP: dnsmasq serves no IPv6 prefix that
                 option + "router"
                         + prefix.gateway().map(gateway -> "," + gateway).orElse(""),
                 option + "dns-server"
-                        + site.nameServers(prefix).stream().filter(Site.Family.IPV4::has).map(ip -> "," + ip).collect(Collectors.joining())));
+                        + site.nameServers(prefix).stream()
+                                .filter(Site.Family.IPV4::has)
+                                .map(ip -> "," + ip)
+                                .collect(Collectors.joining())));
         prefix.zone().ifPresent(zone -> lines.add(option + "domain-name,\"" + zone + "\""));
         return lines;
     }
 
-    private static boolean isServed(Prefix prefix) { return prefix.cidr().bits() == Integer.SIZE || prefix.cidr().length() >= IPV6_LENGTH_MIN; }
+    private static boolean isServed(Prefix prefix) {
+        return prefix.cidr().bits() == Integer.SIZE || prefix.cidr().length() >= IPV6_LENGTH_MIN;
+    }
 
-/** DHCPv6 has no option for the router: that sends its own advertisements. */
-private static List<String> subnet6(Site site, Prefix prefix) {
-String tag = "net-" + prefix.name();
-String option = "dhcp-option=tag:" + tag + ",option6:";
-List<String> lines = new ArrayList<>(List.of("", "dhcp-range=set:" + tag + "," + prefix.cidr().address() + ",static," + prefix.cidr().length() + ",12h",
-option + "dns-server" + bracketed(site.nameServers(prefix))));
-prefix.zone().ifPresent(zone -> lines.add(option + "domain-search," + zone));
-return lines;
-}
+    /** DHCPv6 has no option for the router: that sends its own advertisements. */
+    private static List<String> subnet6(Site site, Prefix prefix) {
+        String tag = "net-" + prefix.name();
+        String option = "dhcp-option=tag:" + tag + ",option6:";
+        List<String> lines = new ArrayList<>(List.of(
+                "",
+                "dhcp-range=set:" + tag + "," + prefix.cidr().address() + ",static,"
+                        + prefix.cidr().length() + ",12h",
+                option + "dns-server" + bracketed(site.nameServers(prefix))));
+        prefix.zone().ifPresent(zone -> lines.add(option + "domain-search," + zone));
+        return lines;
+    }
 
-/** The IPv6 addresses among these, each after a comma. */
-private static String bracketed(List<String> hosts) {
-return hosts.stream().filter(host -> Site.Family.IPV6.has(host) && IpPrefix.parse(host) != null).map(ip -> ",[" + ip + "]").collect(Collectors.joining());
-}
+    /** The IPv6 addresses among these, each after a comma. */
+    private static String bracketed(List<String> hosts) {
+        return hosts.stream()
+                .filter(host -> Site.Family.IPV6.has(host) && IpPrefix.parse(host) != null)
+                .map(ip -> ",[" + ip + "]")
+                .collect(Collectors.joining());
+    }
 
-private static List<String> reservations(Host host, Interface each, String tag) {
+    private static List<String> reservations(Host host, Interface each, String tag) {
         List<String> lines = new ArrayList<>();
         for (Address address : each.addresses()) {
             // A short name such as "ignore" or "12h" would be a keyword or a lease time.
@@ -106,7 +122,9 @@ private static List<String> reservations(Host host, Interface each, String tag) 
                     .map(zone -> host.name() + "." + zone)
                     .orElse(host.fullName());
             String ip = Site.Family.IPV6.has(address.ip()) ? "[" + address.ip() + "]" : tag + address.ip();
-each.mac().filter(_ -> isServed(address.prefix())).ifPresent(mac -> lines.add("dhcp-host=" + mac + "," + ip + (each.isBmc() ? "" : "," + name)));
+            each.mac()
+                    .filter(_ -> isServed(address.prefix()))
+                    .ifPresent(mac -> lines.add("dhcp-host=" + mac + "," + ip + (each.isBmc() ? "" : "," + name)));
         }
         return lines;
     }

@@ -42,8 +42,10 @@ final class Dns {
                     .forEach(each -> dns.addInterface(host, each));
         }
         for (ConfigNode reservation : site.node().list("reservation", "name")) {
-            if (reservation.subtree("external").asBoolean() || reservation.has("last")) { continue; }
-Optional<String> zone = site.prefix(reservation).zone();
+            if (reservation.subtree("external").asBoolean() || reservation.has("last")) {
+                continue;
+            }
+            Optional<String> zone = site.prefix(reservation).zone();
             if (zone.isPresent()
                     && !dns.addAddress(reservation.key("name") + "." + zone.get(), reservation.text("ip"))) {
                 reservation.notSent("It has no DNS name: a host has the same name in this zone.");
@@ -75,7 +77,10 @@ Optional<String> zone = site.prefix(reservation).zone();
             String parent = zoneOf(parent(child));
             addTo(parent, child, "NS", server + ".");
             if (("." + server).endsWith("." + child)) {
-                site.managementServer().map(Host::ips).orElse(List.of()).forEach(ip -> addTo(parent, server, type(ip), ip)); // glue
+                site.managementServer()
+                        .map(Host::ips)
+                        .orElse(List.of())
+                        .forEach(ip -> addTo(parent, server, type(ip), ip)); // glue
             }
         }
     }
@@ -108,14 +113,19 @@ Optional<String> zone = site.prefix(reservation).zone();
         return true;
     }
 
-    private static String type(String ip) { return Site.Family.IPV6.has(ip) ? "AAAA" : "A"; }
+    private static String type(String ip) {
+        return Site.Family.IPV6.has(ip) ? "AAAA" : "A";
+    }
 
-private void addPointer(String ip, String name) {
-boolean isIpv6 = Site.Family.IPV6.has(ip);
-List<String> labels = List.of(isIpv6 ? "%032x".formatted(Site.cidr(ip).first()).split("", 32) : ip.split("\\.", -1)).reversed();
-String top = isIpv6 ? ".ip6.arpa" : ".in-addr.arpa";
-String reverse = String.join(".", labels) + top;
-zones.computeIfAbsent(String.join(".", labels.subList(isIpv6 ? 16 : 1, labels.size())) + top, _ -> new TreeSet<>());
+    private void addPointer(String ip, String name) {
+        boolean isIpv6 = Site.Family.IPV6.has(ip);
+        List<String> labels = List.of(
+                        isIpv6 ? "%032x".formatted(Site.cidr(ip).first()).split("", 32) : ip.split("\\.", -1))
+                .reversed();
+        String top = isIpv6 ? ".ip6.arpa" : ".in-addr.arpa";
+        String reverse = String.join(".", labels) + top;
+        zones.computeIfAbsent(
+                String.join(".", labels.subList(isIpv6 ? 16 : 1, labels.size())) + top, _ -> new TreeSet<>());
         add(reverse, "PTR", name + ".");
     }
 

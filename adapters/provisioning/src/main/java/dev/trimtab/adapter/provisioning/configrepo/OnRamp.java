@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,6 +7,7 @@ import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The two files that users of Aether OnRamp edit. */
 final class OnRamp {
@@ -45,15 +45,22 @@ final class OnRamp {
         ssh.optionalText("user").ifPresent(user -> login.put("ansible_user", user));
         ssh.optionalText("private-key-file").ifPresent(file -> login.put("ansible_ssh_private_key_file", quoted(file)));
         List<ConfigNode> nodes = cluster.list("node", "name");
-        Optional<ConfigNode> server = nodes.stream().filter(OnRamp::wantsToServe).findFirst();
-ObjectNode inventory = Members.object();
-for (ConfigNode node : nodes) {
-if (wantsToServe(node) && !server.equals(Optional.of(node))) {
-node.differs("role", "worker", "OnRamp makes a separate cluster of each server, so " + server.orElseThrow().key("name") + " is the only one.");
-}
-if (site.host(node).ip().isEmpty()) {
-node.differs(site.host(node).fullName(), "OnRamp gives RKE2 this name as the node's IP address. Give the machine an address.");
-}
+        Optional<ConfigNode> server =
+                nodes.stream().filter(OnRamp::wantsToServe).findFirst();
+        ObjectNode inventory = Members.object();
+        for (ConfigNode node : nodes) {
+            if (wantsToServe(node) && !server.equals(Optional.of(node))) {
+                node.differs(
+                        "role",
+                        "worker",
+                        "OnRamp makes a separate cluster of each server, so "
+                                + server.orElseThrow().key("name") + " is the only one.");
+            }
+            if (site.host(node).ip().isEmpty()) {
+                node.differs(
+                        site.host(node).fullName(),
+                        "OnRamp gives RKE2 this name as the node's IP address. Give the machine an address.");
+            }
             inventory
                     .withObjectProperty("hosts")
                     .putObject(node.key("name"))
@@ -62,7 +69,9 @@ node.differs(site.host(node).fullName(), "OnRamp gives RKE2 this name as the nod
         }
         for (String group : GROUPS) {
             ArrayNode members = inventory.withObjectProperty("groups").putArray(group + "_nodes");
-            nodes.stream().filter(node -> isIn(node, server.equals(Optional.of(node)), group)).forEach(node -> members.add(node.key("name")));
+            nodes.stream()
+                    .filter(node -> isIn(node, server.equals(Optional.of(node)), group))
+                    .forEach(node -> members.add(node.key("name")));
         }
         return inventory;
     }
@@ -73,9 +82,11 @@ node.differs(site.host(node).fullName(), "OnRamp gives RKE2 this name as the nod
     }
 
     /** An RKE2 server runs etcd, the control plane and pods. Only the other nodes are workers. */
-    private static boolean wantsToServe(ConfigNode node) { return !node.texts("role").equals(List.of("worker")); }
+    private static boolean wantsToServe(ConfigNode node) {
+        return !node.texts("role").equals(List.of("worker"));
+    }
 
-private static boolean isIn(ConfigNode node, boolean isServer, String group) {
+    private static boolean isIn(ConfigNode node, boolean isServer, String group) {
         return group.equals(isServer ? "master" : "worker")
                 || node.texts("onramp-group").contains(group);
     }

@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
-import java.util.HashMap;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.engine.type.IpPrefix;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,14 +29,19 @@ final class Site {
     private final @Nullable Host managementServer;
 
     enum Family {
-IPV4, IPV6;
+        IPV4,
+        IPV6;
 
-static Family of(String ip) { return ip.contains(":") ? IPV6 : IPV4; }
+        static Family of(String ip) {
+            return ip.contains(":") ? IPV6 : IPV4;
+        }
 
-boolean has(String ip) { return of(ip) == this; }
-}
+        boolean has(String ip) {
+            return of(ip) == this;
+        }
+    }
 
-/** @param zone the full name of its DNS zone */
+    /** @param zone the full name of its DNS zone */
     record Prefix(
             String name,
             IpPrefix cidr,
@@ -54,21 +59,25 @@ boolean has(String ip) { return of(ip) == this; }
     record PublicAddress(String ip, int length, Optional<String> gateway) {
         String withLength() {
             return ip + "/" + length;
-}
+        }
     }
 
     /**
- * @param type NetBox's name for its kind; empty for a virtual interface on a port, and for that of a virtual machine
- * @param isBmc whether it, or the port that it is on, belongs to the BMC
- */
+     * @param type NetBox's name for its kind; empty for a virtual interface on a port, and for that of a virtual machine
+     * @param isBmc whether it, or the port that it is on, belongs to the BMC
+     */
     record Interface(
             ConfigNode node,
-            String name, String type, Optional<String> parent,
+            String name,
+            String type,
+            Optional<String> parent,
             Optional<String> mac,
             Optional<Integer> vlan,
             boolean isBmc,
             boolean usesDhcp,
-            boolean usesDhcp6, List<PublicAddress> publicAddresses, List<Address> addresses) {}
+            boolean usesDhcp6,
+            List<PublicAddress> publicAddresses,
+            List<Address> addresses) {}
 
     /** @param type empty for a virtual machine */
     record Host(
@@ -86,22 +95,37 @@ boolean has(String ip) { return of(ip) == this; }
         }
 
         Optional<Address> mainAddress(Family family) {
-return addresses().filter(address -> family.has(address.ip()))
-.min(Comparator.comparingInt((Address address) -> PREFERRED_ROLES.indexOf(address.prefix().role())).thenComparing(address -> address.prefix().cidr().first()));
-}
+            return addresses()
+                    .filter(address -> family.has(address.ip()))
+                    .min(Comparator.comparingInt((Address address) ->
+                                    PREFERRED_ROLES.indexOf(address.prefix().role()))
+                            .thenComparing(address -> address.prefix().cidr().first()));
+        }
 
-/** The address of one family behind its full name. */
-Optional<String> ip(Family family) {
-return mainAddress(family).map(Address::ip).or(() -> interfaces.stream().filter(each -> !each.isBmc())
-.flatMap(each -> each.publicAddresses().stream()).map(PublicAddress::ip).filter(family::has).findFirst());
-}
+        /** The address of one family behind its full name. */
+        Optional<String> ip(Family family) {
+            return mainAddress(family)
+                    .map(Address::ip)
+                    .or(() -> interfaces.stream()
+                            .filter(each -> !each.isBmc())
+                            .flatMap(each -> each.publicAddresses().stream())
+                            .map(PublicAddress::ip)
+                            .filter(family::has)
+                            .findFirst());
+        }
 
-/** The addresses behind its full name, IPv4 first. */
-List<String> ips() { return Stream.of(Family.values()).flatMap(family -> ip(family).stream()).toList(); }
+        /** The addresses behind its full name, IPv4 first. */
+        List<String> ips() {
+            return Stream.of(Family.values())
+                    .flatMap(family -> ip(family).stream())
+                    .toList();
+        }
 
-Optional<String> ip() { return ips().stream().findFirst(); }
+        Optional<String> ip() {
+            return ips().stream().findFirst();
+        }
 
-/** Where an installer logs in. */
+        /** Where an installer logs in. */
         String sshHost() {
             return ip().orElse(fullName);
         }
@@ -141,24 +165,32 @@ Optional<String> ip() { return ips().stream().findFirst(); }
 
     private void addHost(ConfigNode host, String role, Optional<ConfigNode> type) throws UntranslatableException {
         Map<String, ConfigNode> ports = new HashMap<>();
-type.ifPresent(each -> each.entries("interface", "name").forEach(port -> ports.put(port.key("name"), port)));
-List<Interface> interfaces = new ArrayList<>();
+        type.ifPresent(each -> each.entries("interface", "name").forEach(port -> ports.put(port.key("name"), port)));
+        List<Interface> interfaces = new ArrayList<>();
         for (ConfigNode each : host.list("interface", "name")) {
             ConfigNode kind = ports.getOrDefault(each.key("name"), each);
-if (kind.has("panel-side")) { each.notNeeded("It is a port of a patch panel."); continue; }
-List<Address> addresses = new ArrayList<>();
+            if (kind.has("panel-side")) {
+                each.notNeeded("It is a port of a patch panel.");
+                continue;
+            }
+            List<Address> addresses = new ArrayList<>();
             for (ConfigNode address : each.list("address", "prefix")) {
                 addresses.add(new Address(prefix(address), address.text("ip")));
             }
             Optional<String> parent = each.optionalText("parent");
             interfaces.add(new Interface(
                     each,
-                    each.key("name"), kind.optionalText("type").orElse(""), parent,
+                    each.key("name"),
+                    kind.optionalText("type").orElse(""),
+                    parent,
                     each.optionalText("mac-address").map(mac -> mac.toLowerCase(Locale.ROOT)),
                     vlan(each),
-                    Optional.ofNullable(ports.get(parent.orElse(each.key("name")))).filter(port -> port.isOn("bmc")).isPresent(),
+                    Optional.ofNullable(ports.get(parent.orElse(each.key("name"))))
+                            .filter(port -> port.isOn("bmc"))
+                            .isPresent(),
                     each.isOn("dhcp"),
-                    each.subtree("dhcp6").asBoolean(), publicAddresses(each),
+                    each.subtree("dhcp6").asBoolean(),
+                    publicAddresses(each),
                     addresses));
         }
         String name = host.key("name");
@@ -166,20 +198,21 @@ List<Address> addresses = new ArrayList<>();
     }
 
     private static List<PublicAddress> publicAddresses(ConfigNode owner) throws UntranslatableException {
-List<PublicAddress> addresses = new ArrayList<>();
-for (String family : List.of("public-address", "public-ipv6-address")) {
-ConfigNode address = owner.container(family);
-if (address.has("ip")) {
-Optional<String> gateway = address.optionalText("gateway");
-if (gateway.equals(address.optionalText("ip"))) { // an earlier release accepted that
-address.notSent("gateway", "It is the interface's own address.");
-gateway = Optional.empty();
-}
-addresses.add(new PublicAddress(address.text("ip"), cidr(address.text("subnet")).length(), gateway));
-}
-}
-return addresses;
-}
+        List<PublicAddress> addresses = new ArrayList<>();
+        for (String family : List.of("public-address", "public-ipv6-address")) {
+            ConfigNode address = owner.container(family);
+            if (address.has("ip")) {
+                Optional<String> gateway = address.optionalText("gateway");
+                if (gateway.equals(address.optionalText("ip"))) { // an earlier release accepted that
+                    address.notSent("gateway", "It is the interface's own address.");
+                    gateway = Optional.empty();
+                }
+                addresses.add(new PublicAddress(
+                        address.text("ip"), cidr(address.text("subnet")).length(), gateway));
+            }
+        }
+        return addresses;
+    }
 
     private Optional<Integer> vlan(ConfigNode user) throws UntranslatableException {
         return user.has("vlan")
@@ -220,9 +253,11 @@ return addresses;
     /** The prefix that an address or a reservation names. */
     Prefix prefix(ConfigNode user) {
         return prefixNamed(user.key("prefix"));
-}
+    }
 
-Prefix prefixNamed(String name) { return Objects.requireNonNull(prefixes.get(name)); }
+    Prefix prefixNamed(String name) {
+        return Objects.requireNonNull(prefixes.get(name));
+    }
 
     Collection<Host> hosts() {
         return hosts.values();
@@ -249,7 +284,8 @@ Prefix prefixNamed(String name) { return Objects.requireNonNull(prefixes.get(nam
                         .filter(address -> address.prefix().equals(prefix))
                         .map(Address::ip)
                         .findFirst()
-                        .or(() -> server.ip(Family.of(prefix.cidr().address()))).or(server::ip))
+                        .or(() -> server.ip(Family.of(prefix.cidr().address())))
+                        .or(server::ip))
                 .map(List::of)
                 .orElseGet(() -> services().texts("dns-forwarder"));
     }

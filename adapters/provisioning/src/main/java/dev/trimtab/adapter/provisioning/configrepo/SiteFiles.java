@@ -50,13 +50,14 @@ final class SiteFiles implements Translation {
         return new Omissions()
                 .always("It is a note for people.", "description", "display-name")
                 .always("It is for NetBox.", "/site/slug", "unnamed", "management-only")
-.always("The server enforces it.", "protected")
+                .always("The server enforces it.", "protected")
                 .always(
                         "The Config Repo has only what its files need of it.",
                         "/organisation",
                         "/device-type",
                         "/site/location",
-                        "/site/block", "/site/ipv6-block",
+                        "/site/block",
+                        "/site/ipv6-block",
                         "/site/services",
                         "/site/deployment",
                         "/site/vlan",

@@ -47,11 +47,11 @@ public final class ImportResource {
     }
 
     public void progress(Context ctx, Principal principal) {
-String progress = backends.importProgress(principal, target(ctx), backend(Query.of(ctx, Set.of(BACKEND))));
-ctx.contentType(Media.JSON.type()).result(Json.bytes(Json.object().put("progress", progress)));
-}
+        String progress = backends.importProgress(principal, target(ctx), backend(Query.of(ctx, Set.of(BACKEND))));
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(Json.object().put("progress", progress)));
+    }
 
-public void commit(Context ctx, Principal principal) {
+    public void commit(Context ctx, Principal principal) {
         Query query = Query.of(ctx, WriteOptions.parametersAnd(BACKEND));
         WriteOptions options = WriteOptions.of(ctx, query, settings);
         backends.importing(

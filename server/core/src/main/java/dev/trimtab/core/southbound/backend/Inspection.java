@@ -1,9 +1,9 @@
 package dev.trimtab.core.southbound.backend;
 
-import java.util.Map;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** What an adapter tells of its systems in the terms of the model. No call writes to them; any thread may ask. Source: ADR 56. */
@@ -22,10 +22,10 @@ public interface Inspection {
      * @param separable names of nodes that can be left out without the list entry around them
      * @param standIns new entries that are kept only if another node is left out, each with that node
      */
-record Discovery(String json, List<Violation> leftOut, Set<String> separable, Map<Path, Path> standIns) {}
+    record Discovery(String json, List<Violation> leftOut, Set<String> separable, Map<Path, Path> standIns) {}
 
-/** How far the import is that is under way, as a line for people; empty if the adapter does not tell. */
-String progress() throws BackendUnavailableException;
+    /** How far the import is that is under way, as a line for people; empty if the adapter does not tell. */
+    String progress() throws BackendUnavailableException;
 
     /** Where the systems differ from what the adapter confirmed last. */
     List<Difference> drift() throws BackendRefusedException, BackendUnavailableException;

@@ -77,14 +77,14 @@ public record DeviceConfiguration(
     }
 
     /** See {@link Inspection#progress}. */
-static String progress(Backend backend) {
-return ask(backend, () -> {
-Optional<Inspection> inspection = backend.inspection();
-return inspection.isPresent() ? inspection.get().progress() : "";
-});
-}
+    static String progress(Backend backend) {
+        return ask(backend, () -> {
+            Optional<Inspection> inspection = backend.inspection();
+            return inspection.isPresent() ? inspection.get().progress() : "";
+        });
+    }
 
-private static Optional<Inspection> inspection(Backend backend) throws BackendUnavailableException {
+    private static Optional<Inspection> inspection(Backend backend) throws BackendUnavailableException {
         Observation.modules(backend); // it tells its features with them
         return backend.inspection();
     }

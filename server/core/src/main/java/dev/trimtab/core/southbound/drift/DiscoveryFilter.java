@@ -1,7 +1,5 @@
 package dev.trimtab.core.southbound.drift;
 
-import java.util.Collection;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import dev.trimtab.core.southbound.backend.Inspection.Discovery;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
@@ -20,12 +18,14 @@ import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /**
  * Takes out of what an adapter has discovered each object that breaks a rule of the model, and then each that needs one of those. An object
@@ -68,22 +68,31 @@ final class DiscoveryFilter {
             Map<Path, Violation> offenders = offenders(
                     present.served().validator().validateAll(configuration).violations());
             if (offenders.isEmpty()) {
-                return new DeviceConfiguration(JsonWriter.text(model.root(), withoutStandIns(configuration)), leftOut, present.revision());
-}
-configuration = without(configuration, offenders);
-}
-}
+                return new DeviceConfiguration(
+                        JsonWriter.text(model.root(), withoutStandIns(configuration)), leftOut, present.revision());
+            }
+            configuration = without(configuration, offenders);
+        }
+    }
 
-/** Removes the stand-ins whose nodes are taken. */
-private NormalizedNode withoutStandIns(NormalizedNode configuration) {
-return delete(configuration, discovery.standIns().entrySet().stream()
-.filter(one -> NormalizedNodes.findNode(configuration, PathResolver.resolve(model, one.getValue()).id()).isPresent())
-.map(Map.Entry::getKey).filter(this::isNew).toList());
-}
+    /** Removes the stand-ins whose nodes are taken. */
+    private NormalizedNode withoutStandIns(NormalizedNode configuration) {
+        return delete(
+                configuration,
+                discovery.standIns().entrySet().stream()
+                        .filter(one -> NormalizedNodes.findNode(
+                                        configuration,
+                                        PathResolver.resolve(model, one.getValue())
+                                                .id())
+                                .isPresent())
+                        .map(Map.Entry::getKey)
+                        .filter(this::isNew)
+                        .toList());
+    }
 
-private boolean isNew(Path object) {
-return present.read(PathResolver.resolve(model, object).id()).isEmpty();
-}
+    private boolean isNew(Path object) {
+        return present.read(PathResolver.resolve(model, object).id()).isEmpty();
+    }
 
     private boolean isInReadableEntry(Path path) {
         try {
@@ -100,9 +109,7 @@ return present.read(PathResolver.resolve(model, object).id()).isEmpty();
     private Map<Path, Violation> offenders(List<Violation> violations) {
         Map<Path, Violation> offenders = new LinkedHashMap<>();
         for (Violation violation : violations) {
-            object(violation.path())
-                    .filter(this::isNew)
-                    .ifPresent(object -> offenders.putIfAbsent(object, violation));
+            object(violation.path()).filter(this::isNew).ifPresent(object -> offenders.putIfAbsent(object, violation));
         }
         return offenders;
     }
@@ -118,12 +125,16 @@ return present.read(PathResolver.resolve(model, object).id()).isEmpty();
     }
 
     private NormalizedNode without(NormalizedNode configuration, Map<Path, Violation> offenders) {
-offenders.forEach((object, violation) -> { if (!discovery.standIns().containsKey(object)) { leftOut.add(violation); } });
-return delete(configuration, offenders.keySet());
-}
+        offenders.forEach((object, violation) -> {
+            if (!discovery.standIns().containsKey(object)) {
+                leftOut.add(violation);
+            }
+        });
+        return delete(configuration, offenders.keySet());
+    }
 
-private NormalizedNode delete(NormalizedNode configuration, Collection<Path> objects) {
-Instance root = Instance.root(model);
+    private NormalizedNode delete(NormalizedNode configuration, Collection<Path> objects) {
+        Instance root = Instance.root(model);
         var draft = new TreeDraft(model.newOperationalTree().takeSnapshot().newModification());
         TreeEdits.put(draft, model, root, configuration);
         objects.forEach(object -> TreeEdits.delete(draft, PathResolver.resolve(model, object)));

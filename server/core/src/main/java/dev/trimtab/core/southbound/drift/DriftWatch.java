@@ -138,9 +138,11 @@ public final class DriftWatch implements Controller {
     }
 
     /** How far an import from an adapter is; empty for a device. */
-public String importProgress() { return DeviceConfiguration.progress(backend); }
+    public String importProgress() {
+        return DeviceConfiguration.progress(backend);
+    }
 
-/** An adapter may take now what it has refused, and differ less. */
+    /** An adapter may take now what it has refused, and differ less. */
     public void imported() {
         if (backend.inspection().isPresent()) {
             backlog.signal();
