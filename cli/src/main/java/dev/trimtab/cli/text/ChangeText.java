@@ -101,8 +101,7 @@ public final class ChangeText {
         return status.equals("applied") && target.has("reason") ? "applied with exceptions" : status;
     }
 
-    /** {@code acme: revision 3, applied}. */
-    /** What has become of a transaction at one target. */
+    /** One target of a transaction, such as {@code acme: revision 3, applied}. */
     public static String target(JsonNode target) {
         String revision = Plain.of(target.path("revision"));
         String line = Plain.of(target.path("target")) + (revision.isEmpty() ? "" : ": revision " + revision);
