@@ -85,11 +85,7 @@ final class AlarmBench {
                     IntStream.range(0, STANDING)
                             .mapToObj("{\"name\":\"t%d\",\"model\":\"flat\",\"version\":\"1.0.0\"}"::formatted)
                             .collect(Collectors.joining(",", "{\"target\":[", "]}")));
-            await(() -> rest.rest("GET", "/api/v1/targets?limit=1&filter=state/sync%20%3D%20none", "", "")
-                            .body()
-                            .path("count")
-                            .asInt()
-                    >= STANDING);
+            
             long before = settledHeap(server, client);
             client.set(
                     "system",

@@ -25,6 +25,7 @@ public final class EventReader implements AutoCloseable {
     private final WakeUp news = new WakeUp();
     private final Status status;
     private final Reports reports;
+private final AlarmChanges alarms;
     private final Drafts drafts;
     private final Answers answers;
     private final History history;
@@ -50,6 +51,7 @@ public final class EventReader implements AutoCloseable {
         this.known = isOfOtherHistory ? newest : Math.max(asked, deleted);
         this.status = new Status(sources, principal);
         this.reports = new Reports(sources.reads(), principal);
+this.alarms = new AlarmChanges(sources, principal);
         this.drafts = new Drafts(sources.changeSets(), principal);
         this.answers = new Answers(sources.history().outcomes());
         this.history = sources.history();
@@ -79,6 +81,7 @@ public final class EventReader implements AutoCloseable {
             status.everything(events);
         }
         reports.news(events);
+alarms.news(events);
         drafts.news(events);
         List<Event> transactions = new ArrayList<>();
         readLog(events, transactions);
@@ -101,7 +104,7 @@ public final class EventReader implements AutoCloseable {
             return;
         }
         boolean soon = log.hasMore() || status.isUnsettled();
-        Duration longest = soon ? PACE : reports.areExpected() ? Reports.PACE : wait;
+        Duration longest = soon ? PACE : reports.areExpected() || alarms.areExpected() ? Reports.PACE : wait;
         news.await(wait.compareTo(longest) > 0 ? longest : wait);
         TimeUnit.NANOSECONDS.sleep(told + PACE.toNanos() - System.nanoTime());
     }

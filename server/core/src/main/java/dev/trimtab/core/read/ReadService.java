@@ -98,6 +98,11 @@ public final class ReadService {
                         .map(_ -> seen(principal, PolicyDecision.NOTHING, targets.require(target))));
     }
 
+    /** Shows of {@code system} only the alarms that {@code principal} may see. */
+    public Visibility alarms(Principal principal) {
+        return authorizer.visibility(PolicyDecision.NOTHING, principal, TargetId.SYSTEM, targets.require(TargetId.SYSTEM).model().root());
+    }
+
     private VisibleTarget seen(Principal principal, PolicyDecision decision, TargetView view) {
         TargetId target = view.snapshot().target();
         return new VisibleTarget(

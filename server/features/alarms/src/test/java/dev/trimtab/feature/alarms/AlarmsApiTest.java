@@ -1,5 +1,9 @@
 package dev.trimtab.feature.alarms;
 
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -165,6 +169,21 @@ class AlarmsApiTest {
         assertThat(alarm("operatorState", "ack").path("operator").asText()).isEqualTo("berliner");
         assertThat(rest.get("/api/v1/audit?action=call").json().findValuesAsText("outcome"))
                 .containsExactly("denied", "denied", "done");
+    }
+
+    @Test
+    @Timeout(120)
+    void theEventStreamTellsEachOfTheirOwnAlarms() throws Exception {
+        var request = HttpRequest.newBuilder(rest.uri("/api/v1/events")).header("Authorization", RestFixture.basic("berliner")).build();
+        try (var client = HttpClient.newHttpClient();
+                Stream<String> lines = client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            raise("acme:/site[site-id=oslo]");
+            raise("acme:/site[site-id=berlin]");
+
+            assertThat(lines.filter(line -> line.contains("alarm-list")).findFirst().orElseThrow())
+                    .contains("at acme:/site[site-id=berlin]")
+                    .doesNotContain("oslo", "number-of-alarms");
+        }
     }
 
     @Test

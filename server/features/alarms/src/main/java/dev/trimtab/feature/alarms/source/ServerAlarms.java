@@ -44,8 +44,10 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
 
     /** In bytes. */
     public record Disk(long size, long free) {
+        /** As df counts it: blocks that are reserved for others are neither used nor free. */
         public static Disk of(File folder) {
-            return new Disk(folder.getTotalSpace(), folder.getUsableSpace());
+            long free = folder.getUsableSpace();
+            return new Disk(folder.getTotalSpace() - folder.getFreeSpace() + free, free);
         }
     }
 
