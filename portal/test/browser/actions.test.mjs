@@ -88,10 +88,10 @@ describe('an action', () => {
     await once(receiver, 'listening');
     t.after(() => receiver.close());
     const host = `127.0.0.1:${receiver.address().port}`;
-    const alerting = '/api/v1/targets/system/data?path=/system/alerting';
-    await portal.request('PUT', alerting, { host: [host], route: [{ name: 'night', alertmanager: { url: `http://${host}` } }] });
-    t.after(() => portal.request('DELETE', alerting));
-    const page = await portal.signedIn('targets/system?path=/system/alerting/route[name=night]');
+    const settings = '/api/v1/targets/system/data?path=/system/alarms';
+    await portal.request('PUT', settings, { host: [host], route: [{ name: 'night', alertmanager: { url: `http://${host}` } }] });
+    t.after(() => portal.request('DELETE', settings));
+    const page = await portal.signedIn('targets/system?path=/system/alarms/route[name=night]');
 
     await page.getByRole('button', { name: 'Test' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Test' }).click();

@@ -22,9 +22,12 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 const set = (target, path, value, comment) =>
   portal.request('PATCH', `/api/v1/targets/${target}/data?path=${encodeURIComponent(path)}&comment=${encodeURIComponent(comment)}`, value);
 
+/** The shared server may have other alarms: nobody answers the probes of its sites. */
+const refusal = page => page.getByRole('list', { name: 'Alarms', exact: true }).getByRole('listitem').filter({ hasText: 'Backend refused' });
+
 /** Sends the form behind a button of an alarm as it is. */
 async function call(page, button, action) {
-  await page.getByRole('list', { name: 'Alarms', exact: true }).getByRole('button', { name: button }).click();
+  await refusal(page).getByRole('button', { name: button }).click();
   await page.getByRole('dialog').getByRole('button', { name: action }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
@@ -33,13 +36,11 @@ async function call(page, button, action) {
 describe('the first page', () => {
   it('says at once when a configuration is refused, lets people work on the alarm, and leads to what undoes it', async () => {
     const page = await portal.signedIn('');
-    await heading(page, 'All is well');
     const connection = { address: '127.0.0.1', port: Number(device.at), tls: false };
     await portal.request('POST', '/api/v1/targets', { name: 'reserve', model: 'zoo', version: '1.0.0', connection });
     await portal.request('POST', '/api/v1/targets/reserve/data?path=/keeper&comment=the+first+keeper', { name: 'bob' });
 
-    await heading(page, 'One alarm');
-    const needs = page.getByRole('list', { name: 'Alarms', exact: true });
+    const needs = refusal(page);
     await needs.getByRole('link', { name: 'Backend refused' }).waitFor();
     await needs.getByText('the model has no such node').waitFor();
     await portal.picture(page, 'what needs you');
@@ -50,7 +51,6 @@ describe('the first page', () => {
     await page.getByText('1 shelved').click();
     await page.getByRole('button', { name: 'Unshelve' }).click();
     await call(page, 'Close', 'Set operator state');
-    await heading(page, 'No open alarms');
     await page.getByText('1 closed').click();
     await page.getByRole('button', { name: 'Reopen' }).click();
 
@@ -58,7 +58,8 @@ describe('the first page', () => {
     await page.getByRole('button', { name: 'Undo it now' }).click();
     await heading(page, 'Undo: the first keeper');
     await page.getByRole('link', { name: 'Trimtab, start' }).click();
-    await heading(page, 'All is well');
+    await page.getByRole('listitem').filter({ hasText: 'reserve' }).getByText('in effect').waitFor();
+    await needs.waitFor({ state: 'hidden' });
   });
 
   it('reminds of changes that were not committed', async () => {
@@ -67,7 +68,7 @@ describe('the first page', () => {
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await page.getByText('changed by you, not committed').waitFor();
     await page.getByRole('link', { name: 'Trimtab, start' }).click();
-    await heading(page, 'One thing waits for you');
+    await heading(page, /one thing waits for you/i);
     await page.getByRole('link', { name: 'Review' }).click();
     await discard(page);
   });
