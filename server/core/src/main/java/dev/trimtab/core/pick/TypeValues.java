@@ -1,12 +1,11 @@
 package dev.trimtab.core.pick;
 
-import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.schema.Places;
-import dev.trimtab.engine.schema.SchemaNode;
-import java.util.stream.Stream;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.Places;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.DerivedIdentities;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.LeafType;
@@ -14,6 +13,7 @@ import dev.trimtab.model.PickedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.model.api.IdentitySchemaNode;
 import org.opendaylight.yangtools.yang.model.api.PathExpression;
@@ -97,11 +97,14 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
                 .orElse(List.of())
                 .stream()
                 .filter(match -> !match.instance().schema().isSecret())
-                .flatMap(match -> values(match).map(one -> value(match.instance().schema().type().canonical(one), "")))
-.toList();
-}
+                .flatMap(match -> values(match)
+                        .map(one -> value(match.instance().schema().type().canonical(one), "")))
+                .toList();
+    }
 
-private static Stream<Object> values(Match match) {
-return match.instance().schema().kind() == SchemaNode.Kind.LEAF_LIST ? Places.values(match.node()).stream() : Stream.of(match.node().body());
-}
+    private static Stream<Object> values(Match match) {
+        return match.instance().schema().kind() == SchemaNode.Kind.LEAF_LIST
+                ? Places.values(match.node()).stream()
+                : Stream.of(match.node().body());
+    }
 }

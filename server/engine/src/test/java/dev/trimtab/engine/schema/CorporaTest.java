@@ -76,41 +76,49 @@ class CorporaTest {
     }
 
     @Test
-@Tag("slow")
-void everyActionOfAnRfcHasRulesThatCompile() {
-assumeThereAre("ietf");
-Corpus ietf = Corpus.of(CORPORA.resolve("ietf"));
-Pattern statement = Pattern.compile("(?m)^\\s*(action|rpc) \\S+ \\{");
-List<String> faults = new ArrayList<>();
-int count = 0;
+    @Tag("slow")
+    void everyActionOfAnRfcHasRulesThatCompile() {
+        assumeThereAre("ietf");
+        Corpus ietf = Corpus.of(CORPORA.resolve("ietf"));
+        Pattern statement = Pattern.compile("(?m)^\\s*(action|rpc) \\S+ \\{");
+        List<String> faults = new ArrayList<>();
+        int count = 0;
 
-for (String module : ietf.modules()) {
-List<YangSource> sources = ietf.model(module);
-if (REFUSED.values().stream().noneMatch(modules -> modules.contains(module))
-&& sources.stream().anyMatch(source -> source.fileName().startsWith(module + "@") && statement.matcher(source.text()).find())) {
-ServedModel served = ServedModel.of(LoadedModel.load(new ModelDescription(new ModelId(module, "1.0.0"), module, sources)));
-served.warnings().stream().filter(warning -> warning.contains("cannot be called")).forEach(faults::add);
-count += compileActions(served, served.model().root(), faults);
-}
-}
+        for (String module : ietf.modules()) {
+            List<YangSource> sources = ietf.model(module);
+            if (REFUSED.values().stream().noneMatch(modules -> modules.contains(module))
+                    && sources.stream()
+                            .anyMatch(source -> source.fileName().startsWith(module + "@")
+                                    && statement.matcher(source.text()).find())) {
+                ServedModel served = ServedModel.of(
+                        LoadedModel.load(new ModelDescription(new ModelId(module, "1.0.0"), module, sources)));
+                served.warnings().stream()
+                        .filter(warning -> warning.contains("cannot be called"))
+                        .forEach(faults::add);
+                count += compileActions(served, served.model().root(), faults);
+            }
+        }
 
-assertThat(faults).isEmpty();
-assertThat(count).isGreaterThan(50);
-}
+        assertThat(faults).isEmpty();
+        assertThat(count).isGreaterThan(50);
+    }
 
-private static int compileActions(ServedModel served, SchemaNode node, List<String> faults) {
-for (SchemaAction action : node.actions()) {
-try {
-served.validator().parameters(action.input());
-served.validator().parameters(action.output());
-} catch (ModelLoadException e) {
-faults.add(String.valueOf(e.getMessage()));
-}
-}
-return node.actions().size() + node.children().stream().mapToInt(child -> compileActions(served, child, faults)).sum();
-}
+    private static int compileActions(ServedModel served, SchemaNode node, List<String> faults) {
+        for (SchemaAction action : node.actions()) {
+            try {
+                served.validator().parameters(action.input());
+                served.validator().parameters(action.output());
+            } catch (ModelLoadException e) {
+                faults.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return node.actions().size()
+                + node.children().stream()
+                        .mapToInt(child -> compileActions(served, child, faults))
+                        .sum();
+    }
 
-private static Optional<String> refusal(String module, List<YangSource> sources) {
+    private static Optional<String> refusal(String module, List<YangSource> sources) {
         try {
             ServedModel.of(LoadedModel.load(new ModelDescription(new ModelId(module, "1.0.0"), module, sources)));
             return Optional.empty();
