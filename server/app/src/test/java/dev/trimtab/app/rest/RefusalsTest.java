@@ -270,6 +270,8 @@ final class RefusalsTest {
         "POST,   /api/v1/change-requests/absent/approve,           404, 404",
         "POST,   /api/v1/change-requests/absent/reject,            404, 404",
         "POST,   /api/v1/change-requests/absent/commit,            404, 404",
+        "GET,    /api/v1/alarms,                                   200, 200",
+        "GET,    /api/v1/alarms/absent,                            404, 404",
         "GET,    /api/v1/loops,                                    200, 200",
         "POST,   /api/v1/pending-commits/absent/confirm,           409, 409",
         "POST,   /api/v1/pending-commits/absent/cancel,            409, 409",
