@@ -28,7 +28,8 @@ final class AlarmBench {
     private static final int TURNS = 6;
     private static final Duration ROUND = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final String CLEARED = "/system/alarms/alarm-list/alarm/is-cleared";
+    private static final String CLEARED =
+            "/system/alarms/alarm-list/alarm[resource=*][alarm-type-id=backend-refused][alarm-type-qualifier=*]/is-cleared";
 
     private final Path folder;
 
@@ -85,7 +86,7 @@ final class AlarmBench {
                     IntStream.range(0, STANDING)
                             .mapToObj("{\"name\":\"t%d\",\"model\":\"flat\",\"version\":\"1.0.0\"}"::formatted)
                             .collect(Collectors.joining(",", "{\"target\":[", "]}")));
-            
+
             long before = settledHeap(server, client);
             client.set(
                     "system",

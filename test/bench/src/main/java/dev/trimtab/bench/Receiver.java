@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A backend of any number of targets that accepts everything at once, and notes when it is called. */
 final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
-    /** Begins the only values that it refuses. */
+    /** Is in the only values that it refuses. */
     static final String REFUSED = "refuse";
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -98,7 +98,7 @@ final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
         long time = System.nanoTime();
         if (request.getUpdateList().stream()
                 .anyMatch(update ->
-                        update.getVal().getJsonIetfVal().toStringUtf8().startsWith('"' + REFUSED))) {
+                        update.getVal().getJsonIetfVal().toStringUtf8().contains(REFUSED))) {
             answer.onError(
                     Status.INVALID_ARGUMENT.withDescription("it is refused").asException());
             return;

@@ -25,7 +25,7 @@ public final class EventReader implements AutoCloseable {
     private final WakeUp news = new WakeUp();
     private final Status status;
     private final Reports reports;
-private final AlarmChanges alarms;
+    private final AlarmChanges alarms;
     private final Drafts drafts;
     private final Answers answers;
     private final History history;
@@ -51,7 +51,7 @@ private final AlarmChanges alarms;
         this.known = isOfOtherHistory ? newest : Math.max(asked, deleted);
         this.status = new Status(sources, principal);
         this.reports = new Reports(sources.reads(), principal);
-this.alarms = new AlarmChanges(sources, principal);
+        this.alarms = new AlarmChanges(sources, principal);
         this.drafts = new Drafts(sources.changeSets(), principal);
         this.answers = new Answers(sources.history().outcomes());
         this.history = sources.history();
@@ -81,7 +81,7 @@ this.alarms = new AlarmChanges(sources, principal);
             status.everything(events);
         }
         reports.news(events);
-alarms.news(events);
+        alarms.news(events);
         drafts.news(events);
         List<Event> transactions = new ArrayList<>();
         readLog(events, transactions);

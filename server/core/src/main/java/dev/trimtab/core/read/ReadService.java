@@ -100,7 +100,11 @@ public final class ReadService {
 
     /** Shows of {@code system} only the alarms that {@code principal} may see. */
     public Visibility alarms(Principal principal) {
-        return authorizer.visibility(PolicyDecision.NOTHING, principal, TargetId.SYSTEM, targets.require(TargetId.SYSTEM).model().root());
+        return authorizer.visibility(
+                PolicyDecision.NOTHING,
+                principal,
+                TargetId.SYSTEM,
+                targets.require(TargetId.SYSTEM).model().root());
     }
 
     private VisibleTarget seen(Principal principal, PolicyDecision decision, TargetView view) {

@@ -1,9 +1,5 @@
 package dev.trimtab.feature.alarms;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +22,9 @@ import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.adapter.AdapterHost;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,13 +174,18 @@ class AlarmsApiTest {
     @Test
     @Timeout(120)
     void theEventStreamTellsEachOfTheirOwnAlarms() throws Exception {
-        var request = HttpRequest.newBuilder(rest.uri("/api/v1/events")).header("Authorization", RestFixture.basic("berliner")).build();
+        var request = HttpRequest.newBuilder(rest.uri("/api/v1/events"))
+                .header("Authorization", RestFixture.basic("berliner"))
+                .build();
         try (var client = HttpClient.newHttpClient();
-                Stream<String> lines = client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+                Stream<String> lines = client.send(request, HttpResponse.BodyHandlers.ofLines())
+                        .body()) {
             raise("acme:/site[site-id=oslo]");
             raise("acme:/site[site-id=berlin]");
 
-            assertThat(lines.filter(line -> line.contains("alarm-list")).findFirst().orElseThrow())
+            assertThat(lines.filter(line -> line.contains("alarm-list"))
+                            .findFirst()
+                            .orElseThrow())
                     .contains("at acme:/site[site-id=berlin]")
                     .doesNotContain("oslo", "number-of-alarms");
         }

@@ -16,15 +16,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Checks one source again and again, with at most a fiftieth of one processor. */
+/** Checks one source again and again, with about a fiftieth of one processor at most. */
 final class SourceRunner implements Controller {
     private static final int COST_FACTOR = 50;
     /** A check that is slow once, as the first one is, delays no other. */
     private static final Duration BURST = Duration.ofSeconds(10);
 
     private static final Duration PAUSE_MIN = Duration.ofMillis(20);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
-    private static final Duration STALE = Duration.ofSeconds(45);
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+    private static final Duration STALE = Duration.ofMinutes(1);
 
     private final AlarmSource source;
     private final Set<String> types;

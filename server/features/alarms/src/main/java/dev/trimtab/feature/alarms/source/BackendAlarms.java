@@ -153,8 +153,9 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                 case "unreachable" -> {
                     if (!ofSystems.contains(sync)) {
                         // Without a reason, the first attempt to connect is still under way.
-                        findings.raise(finding(AlarmType.BACKEND_UNREACHABLE, Severity.MAJOR, "cannot be reached", error)
-                                .after(error.isEmpty() ? DOUBT : Duration.ZERO));
+                        findings.raise(
+                                finding(AlarmType.BACKEND_UNREACHABLE, Severity.MAJOR, "cannot be reached", error)
+                                        .after(error.isEmpty() ? DOUBT : Duration.ZERO));
                     }
                     add(unknown.lasting, name, DRIFTED, NOT_VERIFIED);
                 }
