@@ -170,7 +170,7 @@ final class AlarmBench {
                     null,
                     5));
             show.accept(TelemetryBench.row(
-                    "alarm.flap.changes", "raised and cleared meanwhile", changes.get(), "times", null, 3));
+                    "alarm.flap.changes", "raised and cleared meanwhile", changes.doubleValue(), "times", null, 3));
         }
     }
 }

@@ -59,7 +59,9 @@ final class SoakGate {
         if (targets.isEmpty()) {
             targets.add(ownTarget);
         }
-        targets.forEach(call.targets()::apply); // one that is missing or hidden fails the step
+        for (String target : targets) {
+            var _ = call.targets().apply(target); // one that is missing or hidden fails the step
+        }
         DataNode list = DataNode.root(
                         call.targets().apply(TargetId.SYSTEM.value()).view(), Content.STATE)
                 .at("system", "alarms", "alarm-list");

@@ -188,8 +188,8 @@ public final class AlarmList {
     }
 
     private void store() {
-        storing.lock();
         Map<AlarmId, Optional<Alarm>> changed = new HashMap<>();
+        storing.lock();
         try {
             synchronized (this) {
                 unstored.forEach(id -> changed.put(id, Optional.ofNullable(alarms.get(id))));
