@@ -264,6 +264,39 @@ class RolesTest {
     }
 
     @Test
+    void streamOfAlarmsHasOnlyThoseOfTheReadersTargets() throws Exception {
+        server.addUser("alf", "'reader@lit'");
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.gnmiPort())
+                .usePlaintext()
+                .build();
+        try {
+            OpenStream stream = OpenStream.open(channel, "alf", "system", Encoding.JSON_IETF, "/system/alarms");
+            assertThat(stream.present()).doesNotContain("alarm-text");
+            for (String target : List.of("dark", "lit")) {
+                ok(
+                        "PUT",
+                        SYSTEM + "/targets/target[name=" + target + "]",
+                        "{'model': 'aether', 'version': '2.1.0', 'connection': {'address': '127.0.0.1', 'port': 1, 'tls': false}}");
+                await().until(() -> ok("GET", "/api/v1/alarms?target=" + target, "")
+                                .path("total")
+                                .asInt()
+                        == 1);
+            }
+
+            var heard = new StringBuilder();
+            for (String next = ""; !next.contains("lit:/") && !next.equals("null"); heard.append(next)) {
+                next = stream.next();
+            }
+            assertThat(heard)
+                    .contains("The backend of lit cannot be reached")
+                    .doesNotContain("dark", "number-of-alarms");
+        } finally {
+            channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+            List.of("dark", "lit").forEach(target -> ok("DELETE", "/api/v1/targets/" + target, ""));
+        }
+    }
+
+    @Test
     void pollShowsNothingAnyMoreOnceTheRightIsGone() throws Exception {
         server.addUser("pia", "'reader@acme'");
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.gnmiPort())

@@ -63,7 +63,7 @@ public final class Routes implements AlarmSource, AutoCloseable {
     private @Nullable List<Route> known;
     private Map<String, Delivery.Outcome> shown = Map.of();
 
-    /** @param portal its URL without a slash at the end; empty if it is not known */
+    /** The routes, the hosts that they may send to, and the URL of the portal, without a slash at the end or empty. */
     public record Settings(List<Route> routes, List<String> hosts, String portal) {}
 
     public Routes(Platform platform, Supplier<Settings> settings) {
