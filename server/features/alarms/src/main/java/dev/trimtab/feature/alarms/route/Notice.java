@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An alarm or a waiting approval, as receivers are told of it. Its members are stored as JSON under these names.
  *
- * @param subject {@code alarm}, {@code approval} or {@code test}
+ * @param subject what it is about: an alarm, an approval or a test
  * @param severity a word of the model; {@code info} for what is no alarm
  * @param page of the portal
  * @param since as in RFC 3339
