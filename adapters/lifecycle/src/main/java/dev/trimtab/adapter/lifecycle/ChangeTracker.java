@@ -4,6 +4,8 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Delivery;
+import dev.trimtab.adapter.kit.DeliveryTracker;
+import dev.trimtab.adapter.kit.OpenChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,43 +21,29 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Says how far each change of one target has come. A change waits only for the releases that it alters, and each release on each cluster
- * belongs to the last change that altered it. Thread-safe. Source: ADR 98.
- */
+/** Tells the kit's tracker which releases a change alters, and which of them are deployed. Thread-safe. Source: ADR 98. */
 final class ChangeTracker {
-    private static final int CHANGES_MAX = 2000;
-    private static final Duration ENDED_KEPT = Duration.ofMinutes(1);
+    
 
     /** Stands in the place of a fingerprint, before the place from which the release is removed. */
     private static final String REMOVAL = "-";
 
-    private final TargetStorage storage;
+    private final DeliveryTracker tracker;
     private final ReleaseLedger ledger;
     private final Set<String> forgotten;
-    private final NavigableMap<Long, OpenChange> changes = new TreeMap<>();
-    private final Map<Long, Instant> ended = new HashMap<>();
-
-    /** The revisions whose stored form is out of date. Progress is stored only with the next change: a restart observes it again. */
-    private final Set<Long> unstored = new HashSet<>();
+    
 
     /** @param forgotten see {@link LifecycleSettings#forgotten} */
     ChangeTracker(TargetStorage storage, ReleaseLedger ledger, Set<String> forgotten) {
-        this.storage = storage;
+        this.tracker = storage.deliveryTracker();
         this.ledger = ledger;
         this.forgotten = forgotten;
     }
 
     /** Takes up the changes from before a restart. Those from before a restore are dropped. */
-    synchronized void load() throws BackendUnavailableException {
-        for (OpenChange.Stored stored : storage.changes()) {
-            if (stored.generation() == storage.generation()) {
-                changes.put(stored.revision(), new OpenChange(stored));
-            } else {
-                unstored.add(stored.revision());
-            }
-        }
-    }
+    void load() throws BackendUnavailableException {
+ tracker.load();
+ }
 
     /**
      * Takes in a configuration, after the ledger has and before the workers do. One thread at a time.
@@ -66,59 +54,13 @@ final class ChangeTracker {
      */
     void accepted(long revision, Map<String, Optional<ClusterPlan>> plans, Function<String, Map<String, String>> before)
             throws BackendUnavailableException {
-        if (revision > 0) {
-            Map<Long, OpenChange.@Nullable Stored> news = add(revision, plans, before);
-            try {
-                storage.writeChanges(news);
-            } catch (BackendUnavailableException e) {
-                synchronized (this) {
-                    unstored.addAll(news.keySet());
-                }
-                throw e;
-            }
-        }
+        tracker.accepted(revision, plans.keySet(), cluster -> wanted(cluster, plans.getOrDefault(cluster, Optional.empty())), before);
     }
 
-    private synchronized Map<Long, OpenChange.@Nullable Stored> add(
-            long revision, Map<String, Optional<ClusterPlan>> plans, Function<String, Map<String, String>> before) {
-        if (changes.isEmpty() || changes.lastKey() < revision) {
-            Map<String, Map<String, String>> parts = new HashMap<>();
-            List<OpenChange> open =
-                    changes.values().stream().filter(change -> !change.isOver()).toList();
-            plans.forEach((cluster, plan) -> {
-                Map<String, String> altered = altered(cluster, plan, before.apply(cluster), open);
-                if (!altered.isEmpty()) {
-                    parts.put(cluster, altered);
-                }
-            });
-            changes.put(revision, new OpenChange(changes.isEmpty() ? 0 : changes.lastKey(), revision, parts));
-            unstored.add(revision);
-        }
-        prune();
-        Map<Long, OpenChange.@Nullable Stored> news = new HashMap<>();
-        unstored.forEach(
-                key -> news.put(key, changes.containsKey(key) ? changes.get(key).stored(storage.generation()) : null));
-        unstored.clear();
-        return news;
-    }
-
-    /** The releases of a cluster that the new change alters. It takes them away from earlier changes. */
-    private Map<String, String> altered(
-            String cluster, Optional<ClusterPlan> plan, Map<String, String> before, List<OpenChange> open) {
+    private Map<String, String> wanted(String cluster, Optional<ClusterPlan> plan) {
         Map<String, String> wanted = new HashMap<>();
         ledger.uninstalls(cluster).forEach(entry -> wanted.put(entry.id(), REMOVAL + entry.place()));
         plan.map(ClusterPlan::fingerprints).ifPresent(wanted::putAll);
-        Map<String, String> known = new HashMap<>(before);
-        for (OpenChange change : open) {
-            change.at(cluster).forEach((id, fingerprint) -> {
-                known.put(id, fingerprint);
-                if (!fingerprint.equals(wanted.get(id))) {
-                    change.overtaken(cluster, id);
-                    unstored.add(change.revision());
-                }
-            });
-        }
-        wanted.entrySet().removeIf(release -> release.getValue().equals(known.get(release.getKey())));
         return wanted;
     }
 
@@ -127,13 +69,11 @@ final class ChangeTracker {
      *
      * @param plan that the pass was made for; null for a cluster that has left the configuration
      */
-    synchronized void observed(String cluster, @Nullable ClusterPlan plan, Observation seen) {
-        for (OpenChange change : changes.values()) {
-            Map<String, String> open = change.at(cluster);
-            if (!open.isEmpty()) {
+    void observed(String cluster, @Nullable ClusterPlan plan, Observation seen) {
+ tracker.observed(cluster, change -> {
                 Map<String, String> fingerprints = plan == null ? Map.of() : plan.fingerprints();
                 List<BackendException> problems = new ArrayList<>();
-                open.forEach((id, fingerprint) -> {
+                change.at(cluster).forEach((id, fingerprint) -> {
                     if (fingerprint.startsWith(REMOVAL)) {
                         judgeRemoval(change, cluster, id, fingerprint.substring(REMOVAL.length()), seen)
                                 .ifPresent(problems::add);
@@ -147,11 +87,7 @@ final class ChangeTracker {
                         problems.stream()
                                 .max(Comparator.comparing(BackendRefusedException.class::isInstance))
                                 .orElse(null));
-                if (!open.equals(change.at(cluster))) {
-                    unstored.add(change.revision());
-                }
-            }
-        }
+                });
     }
 
     /** Answers what keeps the release from the cluster. */
@@ -194,34 +130,7 @@ final class ChangeTracker {
         return Optional.empty();
     }
 
-    synchronized List<Delivery> deliveries() {
-        prune();
-        return changes.values().stream().map(OpenChange::delivery).toList();
-    }
-
-    /** The newest change stays: it says which revision the adapter has. */
-    private void prune() {
-        Instant now = Instant.now();
-        Set<Long> old = new HashSet<>();
-        changes.forEach((revision, change) -> {
-            if (change.isOver()
-                    && revision < changes.lastKey()
-                    && ended.computeIfAbsent(revision, _ -> now)
-                            .plus(ENDED_KEPT)
-                            .isBefore(now)) {
-                old.add(revision);
-            }
-        });
-        changes.keySet().removeAll(old);
-        while (changes.size() > CHANGES_MAX) {
-            long revision = ended.keySet().stream()
-                    .filter(changes::containsKey)
-                    .min(Long::compare)
-                    .orElse(changes.firstKey());
-            changes.remove(revision);
-            old.add(revision);
-        }
-        ended.keySet().removeAll(old);
-        unstored.addAll(old);
-    }
+    List<Delivery> deliveries() {
+ return tracker.deliveries();
+ }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.DeliveryTracker;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -71,16 +72,9 @@ final class TargetStorage {
         write(SEEN, Collections.singletonMap(cluster, seen));
     }
 
-    Collection<OpenChange.Stored> changes() throws BackendUnavailableException {
-        return read(CHANGES, new TypeReference<OpenChange.Stored>() {}).values();
-    }
-
-    /** By revision; null deletes its entry. */
-    void writeChanges(Map<Long, OpenChange.@Nullable Stored> changes) throws BackendUnavailableException {
-        Map<String, OpenChange.@Nullable Stored> entries = new HashMap<>();
-        changes.forEach((revision, change) -> entries.put(revision.toString(), change));
-        write(CHANGES, entries);
-    }
+    DeliveryTracker deliveryTracker() {
+ return new DeliveryTracker(storage, prefix + CHANGES, "cluster");
+ }
 
     /** The names of the adapter's ClusterGroups at a place; none after a restore. */
     Set<String> groups(String place) throws BackendUnavailableException {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ final class Assignment {
     private final boolean isTranslated;
     private volatile List<Assignment> earlier = List.of();
     private volatile boolean isDone;
+    private volatile @Nullable BackendException failure;
     private volatile @Nullable List<WantedObject> undoneTo;
 
     /** @param isTranslated false if the configuration cannot be translated for the system; then it keeps what it holds */
@@ -59,6 +61,15 @@ final class Assignment {
         isDone = true;
         undoneTo = null;
         earlier = List.of();
+    }
+
+    void failed(@Nullable BackendException reason) {
+        failure = reason;
+    }
+
+    /** Why the last try did not bring all of it to the system; null before the first has ended. */
+    @Nullable BackendException failure() {
+        return failure;
     }
 
     List<WantedObject> wanted() {

@@ -179,6 +179,7 @@ final class ManagedSystem implements AutoCloseable {
                 return false;
             }
             var assignment = new Assignment(wanted, change.transaction(), refusal == null);
+            assignment.failed(refusal);
             if (change.isUndo()) {
                 assignment.markAsUndo();
             } else if (before != null) {
@@ -196,6 +197,11 @@ final class ManagedSystem implements AutoCloseable {
             }
             return refusal == null;
         }
+    }
+
+    /** What the system has yet to get of a target. Does not wait for the lock. */
+    Optional<Assignment> assignment(TargetId target) {
+        return Optional.ofNullable(assignments.get(target));
     }
 
     /** Waits until the system holds what was assigned to it. False if it does not by the deadline. */
@@ -248,7 +254,9 @@ final class ManagedSystem implements AutoCloseable {
                 if (isReached) {
                     assignments.remove(target);
                     assignments.notifyAll();
-                }
+ } else {
+ assignment.failed(failure);
+ }
                 if (isReached && assignment.wanted().isEmpty()) {
                     health.remove(target, address);
                 } else {

@@ -21,7 +21,10 @@ import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import dev.trimtab.adapter.kit.Delivery;
+import dev.trimtab.adapter.kit.Storage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -77,6 +80,9 @@ public final class ObjectsBackend implements Backend {
     /** The systems that got a part of a target's last change, if they converge in the background. */
     private final Map<TargetId, Set<URI>> assigned = new ConcurrentHashMap<>();
 
+    private final Map<TargetId, ObjectDeliveries> deliveries = new ConcurrentHashMap<>();
+    private final Storage storage;
+
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
     private final SystemsHealth health;
@@ -106,9 +112,7 @@ public final class ObjectsBackend implements Backend {
                 translation,
                 client,
                 settings,
-                Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
-                forgotten,
-                AllowedHosts.ALL,
+                Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()), new FileStorage(folder.resolve("deliveries")), forgotten, AllowedHosts.ALL,
                 _ -> Set.of(),
                 Fence.NONE);
     }
@@ -136,9 +140,7 @@ public final class ObjectsBackend implements Backend {
                 translation,
                 client,
                 settings,
-                Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
-                forgotten,
-                AllowedHosts.of(context),
+                Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()), context.storage(), forgotten, AllowedHosts.of(context),
                 context::adapters,
                 context.fence());
     }
@@ -147,8 +149,7 @@ public final class ObjectsBackend implements Backend {
             Translation translation,
             SystemClient client,
             ObjectsSettings settings,
-            Ledgers ledgers,
-            Set<URI> forgotten,
+            Ledgers ledgers, Storage storage, Set<URI> forgotten,
             AllowedHosts hosts,
             Function<TargetId, Set<String>> adapters,
             Fence fence)
@@ -163,6 +164,7 @@ public final class ObjectsBackend implements Backend {
         this.settings = settings;
         this.forgotten = Set.copyOf(forgotten);
         this.ledgers = ledgers;
+ this.storage = storage;
         this.hosts = hosts;
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
@@ -213,14 +215,43 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
-    private void assign(TargetId target, Configuration configuration, ChangeInfo info) {
+    private void assign(TargetId target, Configuration configuration, ChangeInfo info) throws BackendUnavailableException {
         Map<URI, SystemContent> wanted = translator(target).translate(configuration.json());
-        Set<URI> before = assigned.put(target, wanted.keySet());
-        new Change(target, wanted, ledgers.of(target), health, this::watched, info)
+        deliveriesOf(target).accept(info.revision(), wanted, () -> {
+            Set<URI> before = assigned.put(target, wanted.keySet());
+            new Change(target, wanted, ledgers.of(target), health, this::watched, info)
                 .assign(
                         recoveries.getOrDefault(target, new TreeMap<>()),
                         before == null ? ledgers.of(target).knownSystems() : before);
+        });
         configurations.put(target, configuration.json());
+    }
+
+    /** One thread at a time for each target. */
+    private ObjectDeliveries deliveriesOf(TargetId target) throws BackendUnavailableException {
+        ObjectDeliveries known = deliveries.get(target);
+        if (known == null) {
+            known = new ObjectDeliveries(
+                    target,
+                    storage,
+                    ledgers.of(target),
+                    address -> Optional.ofNullable(systems.get(address)).flatMap(watched -> watched.system().assignment(target)),
+                    forgotten,
+                    client.unverifiable());
+            deliveries.put(target, known);
+        }
+        return known;
+    }
+
+    @Override
+    public boolean reportsDeliveries() {
+        return client.convergesInBackground();
+    }
+
+    @Override
+    public List<Delivery> deliveries(TargetId target) {
+        ObjectDeliveries known = deliveries.get(target);
+        return known == null ? List.of() : known.deliveries();
     }
 
     /** Sets its YANG actions, before it is handed to the kit. */
@@ -315,6 +346,14 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public void release(TargetId target) {
+        if (client.convergesInBackground()) {
+            try {
+                deliveriesOf(target).clear();
+            } catch (BackendUnavailableException e) {
+                throw new UncheckedIOException(new IOException(e.reason(), e));
+            }
+            deliveries.remove(target);
+        }
         Set<URI> concerned = new TreeSet<>(ledgers.of(target).knownSystems());
         systems.forEach((address, watched) -> {
             if (watched.system().isUnfinished(target)) {
@@ -371,10 +410,18 @@ public final class ObjectsBackend implements Backend {
                 .forEach(system -> log.atInfo().addKeyValue("system", system).log("system to forget holds nothing"));
         known.forEach(this::watched);
         if (client.convergesInBackground()) {
-            accepted.forEach((target, configuration) -> assign(target, configuration, ChangeInfo.NONE));
+            accepted.forEach(this::reassign);
         }
         systems.values().forEach(system -> system.watch().start());
         isResumed = true;
+    }
+
+    private void reassign(TargetId target, Configuration configuration) {
+        try {
+            assign(target, configuration, ChangeInfo.NONE);
+        } catch (BackendUnavailableException e) {
+            throw new UncheckedIOException(new IOException(e.reason(), e));
+        }
     }
 
     @Override

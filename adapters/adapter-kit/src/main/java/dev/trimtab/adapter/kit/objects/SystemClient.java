@@ -224,7 +224,8 @@ public interface SystemClient extends AutoCloseable {
 
     /**
      * Whether each system converges on its own, in the background. A change is then accepted without waiting for any system, and the
-     * status of each says how far it is. Nothing is rolled back: a refused object is tried again later, and the other objects are written.
+     * status of each says how far it is. Its transaction is pending until the systems have the objects that it alters (ADR 98).
+     * Nothing is rolled back: a refused object is tried again later, and the other objects are written.
      * An object must not move from one system to another. Source: ADR 47.
      */
     default boolean convergesInBackground() {

@@ -11,7 +11,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.fake.FakeSystems;
@@ -244,6 +246,62 @@ class ClientPortTest {
                 .filteredOn(part -> !part.getValue().equals(before.get(part.getKey())))
                 .extracting(part -> part.getKey().toString())
                 .containsExactly("/systems/system[name=http://s7]");
+    }
+
+    @Test
+    void inTheBackgroundAChangeIsPendingUntilItsSystemsHaveItAlsoAfterARestart() throws Exception {
+        isBackground = true;
+        systems.silence(TWO);
+        open(SOON);
+        rack("a", ONE, 1);
+        rack("b", TWO, 1);
+        applyRevision(1);
+        awaitDelivery(1, "pending 1 of 2 systems; the system 'http://two': ");
+
+        backend.close();
+        backend = new ObjectsBackend(new Racks(), new Client(), new ObjectsSettings(SOON, NEVER, NEVER), folder, Set.of());
+        backend.resume(Map.of(LAB, new Configuration(lab.deepCopy())));
+        rack("a", ONE, 2);
+        applyRevision(2);
+
+        awaitDelivery(2, "applied");
+        awaitDelivery(1, "pending 1 of 2 systems; the system 'http://two': ");
+        systems.behave(TWO);
+        awaitDelivery(1, "applied");
+ assertThat(units(TWO, "b")).isEqualTo(1);
+    }
+
+    @Test
+    void inTheBackgroundARemovalWaitsForItsSystemAndAReleasedTargetLeavesNoChanges() throws Exception {
+        isBackground = true;
+        open(SOON);
+        rack("a", ONE, 1);
+        applyRevision(1);
+        awaitDelivery(1, "applied");
+        systems.silence(ONE);
+
+        lab.removeAll();
+        applyRevision(2);
+
+        awaitDelivery(2, "pending 0 of 1 system; the system 'http://one': ");
+        systems.behave(ONE);
+        awaitDelivery(2, "applied");
+        backend.release(LAB);
+        applyRevision(1);
+        assertThat(backend.deliveries(LAB)).extracting(Delivery::revision).containsExactly(1L);
+    }
+
+    private void applyRevision(long revision) throws BackendException {
+        backend.apply(LAB, new Configuration(lab.deepCopy()), new ChangeInfo(Optional.empty(), false, false, revision));
+    }
+
+    private void awaitDelivery(long revision, String start) {
+        await().untilAsserted(() -> assertThat(backend.deliveries(LAB))
+                .filteredOn(delivery -> delivery.revision() == revision)
+                .map(delivery -> delivery.status() + " " + delivery.reason())
+                .singleElement()
+                .asString()
+                .startsWith(start));
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
@@ -45,6 +46,16 @@ final class ProjectsBackend implements Backend {
             throw new BackendUnavailableException("the addresses of the clusters cannot be stored: " + e.getMessage());
         }
         objects.apply(target, configuration, change);
+    }
+
+    @Override
+    public boolean reportsDeliveries() {
+        return objects.reportsDeliveries();
+    }
+
+    @Override
+    public List<Delivery> deliveries(TargetId target) {
+        return objects.deliveries(target);
     }
 
     @Override
