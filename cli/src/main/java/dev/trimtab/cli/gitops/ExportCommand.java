@@ -73,6 +73,7 @@ public final class ExportCommand implements Callable<Integer> {
                 .map(Map.Entry::getKey)
                 .filter(name -> exported.contains(ConfigFiles.target(name))
                         && !export.path("files").has(name)
+                        && !ConfigFiles.isReferable(name)
                         && !gone.contains(name))
                 .forEach(name -> terminal.warn(name + " is the file of no entry that you see; it is left as it is"));
         export.path("masked")

@@ -5,6 +5,8 @@ import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.document.ConfigFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * What lies in the targets' folders, as the server gets it. It decides nothing: the server reads a listing as it reads a commit. So in a Git
- * checkout, links and submodules are listed as such. Elsewhere a link is followed.
+ * checkout, links and submodules are listed as such. Elsewhere a link is followed, except to a file that a leaf may refer to.
  */
 final class FolderListing {
     private static final int DEPTH_MAX = 64;
@@ -79,16 +81,27 @@ final class FolderListing {
     }
 
     private void add(Path file, String name, int depth) throws IOException {
-        if (Files.isSymbolicLink(file) && (isCheckout || !Files.exists(file))) {
+        if (Files.isSymbolicLink(file) && (isCheckout || !Files.exists(file) || ConfigFiles.isReferable(name + "/"))) {
             add(name, ConfigFiles.Special.LINK);
         } else if (Files.isDirectory(file)) {
             addFolder(file, name, depth);
         } else if (!Files.isRegularFile(file)) {
             add(name, ConfigFiles.Special.OTHER);
+        } else if (ConfigFiles.isReferable(name) && !ConfigFiles.isHidden(name)) {
+            addReferable(file, name);
         } else if (ConfigFiles.isRead(name)) {
             texts.put(name, dev.trimtab.cli.common.Files.text(file));
         } else if (depth > 0) {
             ignored.add(name);
+        }
+    }
+
+    private void addReferable(Path file, String name) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(ConfigFiles.REFERRED_BYTES_MAX + 1);
+            ConfigFiles.unfit(bytes)
+                    .ifPresentOrElse(
+                            kind -> add(name, kind), () -> texts.put(name, new String(bytes, StandardCharsets.UTF_8)));
         }
     }
 
@@ -120,7 +133,7 @@ final class FolderListing {
         }
     }
 
-    /** The text of each file that is read, by its path below the folder. */
+    /** The text of each file that is read or may be referred to, by its path below the folder. */
     ObjectNode texts() {
         return texts;
     }

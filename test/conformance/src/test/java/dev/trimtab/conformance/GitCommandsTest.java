@@ -64,6 +64,43 @@ class GitCommandsTest {
     }
 
     @Test
+    void aValuesFileIsPlannedAndExportedAsItIs() throws IOException {
+        String leaf = "/bundle[name=b]/release[name=r]/values-yaml";
+        String text = "\uFEFF# Größe \r\nreplicas: 1\n\n";
+        Path config = folder.resolve("config");
+        String plan = folder.resolve("change.plan").toString();
+        for (Map.Entry<String, String> file : Map.of(
+                        "system/system/targets/target/edge.yaml", "{name: edge, model: lifecycle, version: 1.0.0}",
+                        "edge/chart/c.yaml", "{name: c, repository: 'oci://registry.example.org/c'}",
+                        "edge/bundle/b.yaml",
+                                "{name: b, release: [{name: r, chart: c, values-yaml: {file: _files/values.txt}}]}",
+                        "edge/_files/values.txt", text,
+                        "edge/_files/unused.yaml", "[")
+                .entrySet()) {
+            Files.createDirectories(config.resolve(file.getKey()).getParent());
+            Files.writeString(config.resolve(file.getKey()), file.getValue());
+        }
+        Path values = config.resolve("edge/_files/values.txt");
+        try (var _ = server("first")) {
+            run(0, "plan", config.toString(), "--out", plan);
+            run(0, "apply", "--plan", plan);
+            assertThat(run(0, "get", "-t", "edge", leaf)).contains("replicas: 1");
+
+            Files.write(values, new byte[] {(byte) 0xF6});
+            assertThat(run(1, "plan", config.toString())).contains("edge/_files/values.txt", "not UTF-8");
+            Files.delete(values);
+            Files.createSymbolicLink(values, Path.of("unused.yaml"));
+            assertThat(run(1, "export", config.toString())).contains("edge/_files/values.txt", "symbolic link");
+            Files.delete(values);
+            Files.writeString(values, "old: true");
+
+            assertThat(run(0, "export", config.toString(), "-t", "edge")).doesNotContain("_files");
+            assertThat(Files.readString(values)).isEqualTo(text);
+            assertThat(config.resolve("edge/bundle/b.yaml")).content().contains("{file: _files/values.txt}");
+        }
+    }
+
+    @Test
     void fromAPlanToARecovery() throws IOException {
         String plan = folder.resolve("change.plan").toString();
         String key = folder.resolve("sealing.key").toString();

@@ -122,8 +122,7 @@ class ExportTest {
         var live = LiveFiles.of(snapshot);
         var none = new TargetFiles(TARGET, live.root(), TargetFolder.missing(TARGET, Map.of()), keys);
         Map<String, String> files = new TreeMap<>();
-        live.files()
-                .forEach((name, top) -> files.put(name, none.text(top, Objects.requireNonNull(live.read(top)), null)));
+        live.files().forEach((_, top) -> files.putAll(none.texts(top, Objects.requireNonNull(live.read(top)), null)));
         return files;
     }
 

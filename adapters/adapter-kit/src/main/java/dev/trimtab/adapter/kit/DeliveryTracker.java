@@ -133,7 +133,10 @@ public final class DeliveryTracker {
                 OpenChange change = changes.get(revision);
                 entries.put(
                         prefix + revision,
-                        change == null ? null : JSON.valueToTree(change.stored(storage.generation())).toString());
+                        change == null
+                                ? null
+                                : JSON.valueToTree(change.stored(storage.generation()))
+                                        .toString());
             }
         }
         try {

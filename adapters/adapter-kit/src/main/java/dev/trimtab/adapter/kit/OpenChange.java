@@ -43,7 +43,7 @@ public final class OpenChange {
     record Group(Map<String, String> parts, List<String> systems) {}
 
     OpenChange(String noun, long after, long revision, Map<String, Map<String, String>> parts) {
- this.noun = noun;
+        this.noun = noun;
         this.after = after;
         this.revision = revision;
         this.systems = parts.size();
@@ -51,15 +51,14 @@ public final class OpenChange {
     }
 
     OpenChange(String noun, Stored stored) {
- this.noun = noun;
+        this.noun = noun;
         this.after = stored.after();
         this.revision = stored.revision();
         this.systems = stored.systems();
         this.end = stored.end();
         this.endReason = stored.endReason();
         stored.open()
-                .forEach(group ->
-                        group.systems().forEach(system -> open.put(system, new HashMap<>(group.parts()))));
+                .forEach(group -> group.systems().forEach(system -> open.put(system, new HashMap<>(group.parts()))));
     }
 
     Stored stored(long generation) {
@@ -153,8 +152,7 @@ public final class OpenChange {
         int each = REASON_CHARACTERS_MAX * NAMED_MAX / Math.min(NAMED_MAX, reasons.size());
         return reasons.entrySet().stream()
                         .limit(NAMED_MAX)
-                        .map(one ->
-                                shorten(named(one.getKey(), one.getValue()), each))
+                        .map(one -> shorten(named(one.getKey(), one.getValue()), each))
                         .collect(Collectors.joining("; "))
                 + (reasons.size() > NAMED_MAX ? "; and " + (reasons.size() - NAMED_MAX) + " more" : "");
     }

@@ -31,6 +31,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 record YamlNode(NodeEvent event, int start, int end, List<YamlNode> children, int size) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final Pattern NUMBER = Pattern.compile("[-+]?(0|[1-9]\\d{0,99})(\\.\\d{1,99})?");
+
     private static final int DEPTH_MAX = 250;
     /** The library copies its buffer for each piece of a long scalar. */
     private static final int BUFFER_MAX = 1 << 20;
@@ -134,9 +135,16 @@ record YamlNode(NodeEvent event, int start, int end, List<YamlNode> children, in
             return node;
         }
 
-        /** The library counts the empty lines after a block scalar as its own. */
+        /** The library counts the empty lines after a block scalar as its own. They are, if its value has them. */
         private YamlNode scalar(NodeEvent event, int start) {
             int end = end(event);
+            if (event instanceof ScalarEvent block
+                    && block.isLiteral()
+                    && block.getValue().endsWith("\n\n")) {
+                int lineBreak = text.lastIndexOf('\n', end - 1);
+                return new YamlNode(
+                        event, start, lineBreak - (text.charAt(lineBreak - 1) == '\r' ? 1 : 0), List.of(), 1);
+            }
             while (end > start && Character.isWhitespace(text.charAt(end - 1))) {
                 end--;
             }

@@ -35,7 +35,11 @@ public final class YamlText {
 
     /** One document, with a line break at its end. */
     public static String of(JsonNode json) {
-        return dump(node(json, YamlText::text));
+        if (json.isValueNode()) {
+            return dump(node(json, YamlText::text));
+        }
+        var blocks = new LiteralBlocks();
+        return blocks.fill(dump(node(json, text -> blocks.placeholder(text).orElseGet(() -> text(text)))));
     }
 
     /** The same on one line, without a line break, so that it fits into a flow collection too. */

@@ -17,6 +17,7 @@ import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.revwalk.RevCommit;
@@ -254,6 +255,27 @@ class GitAdapterTest {
 
         assertThat(new Load(LoadSettings.builder().build()).loadFromString(yaml))
                 .isEqualTo(Map.of(text, text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a: 1 \nb: 2\n",
+                "# \u2705 \uD83D\uDE80 $1 \\\n\tb",
+                "\n\n  a\nb\n",
+                "\ta\n",
+                " \n a\n  ",
+                "a\n\n\n",
+                "é\n---\n...\n \n"
+            })
+    void textOfSeveralLinesIsALiteralBlock(String text) {
+        Map<String, Object> content = Map.of("a", List.of(text, Map.of("b", text), List.of(text)), "c", text);
+
+        String yaml = YamlText.of(new ObjectMapper().valueToTree(content));
+
+        assertThat(yaml).doesNotContain("\"");
+        assertThat(new Load(LoadSettings.builder().build()).loadFromString(yaml))
+                .isEqualTo(content);
     }
 
     private void apply(long number, String json) throws IOException, BackendException {

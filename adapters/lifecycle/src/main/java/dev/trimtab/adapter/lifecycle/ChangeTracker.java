@@ -6,24 +6,18 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.DeliveryTracker;
 import dev.trimtab.adapter.kit.OpenChange;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the kit's tracker which releases a change alters, and which of them are deployed. Thread-safe. Source: ADR 98. */
 final class ChangeTracker {
-    
 
     /** Stands in the place of a fingerprint, before the place from which the release is removed. */
     private static final String REMOVAL = "-";
@@ -31,7 +25,6 @@ final class ChangeTracker {
     private final DeliveryTracker tracker;
     private final ReleaseLedger ledger;
     private final Set<String> forgotten;
-    
 
     /** @param forgotten see {@link LifecycleSettings#forgotten} */
     ChangeTracker(TargetStorage storage, ReleaseLedger ledger, Set<String> forgotten) {
@@ -42,8 +35,8 @@ final class ChangeTracker {
 
     /** Takes up the changes from before a restart. Those from before a restore are dropped. */
     void load() throws BackendUnavailableException {
- tracker.load();
- }
+        tracker.load();
+    }
 
     /**
      * Takes in a configuration, after the ledger has and before the workers do. One thread at a time.
@@ -54,7 +47,11 @@ final class ChangeTracker {
      */
     void accepted(long revision, Map<String, Optional<ClusterPlan>> plans, Function<String, Map<String, String>> before)
             throws BackendUnavailableException {
-        tracker.accepted(revision, plans.keySet(), cluster -> wanted(cluster, plans.getOrDefault(cluster, Optional.empty())), before);
+        tracker.accepted(
+                revision,
+                plans.keySet(),
+                cluster -> wanted(cluster, plans.getOrDefault(cluster, Optional.empty())),
+                before);
     }
 
     private Map<String, String> wanted(String cluster, Optional<ClusterPlan> plan) {
@@ -70,24 +67,23 @@ final class ChangeTracker {
      * @param plan that the pass was made for; null for a cluster that has left the configuration
      */
     void observed(String cluster, @Nullable ClusterPlan plan, Observation seen) {
- tracker.observed(cluster, change -> {
-                Map<String, String> fingerprints = plan == null ? Map.of() : plan.fingerprints();
-                List<BackendException> problems = new ArrayList<>();
-                change.at(cluster).forEach((id, fingerprint) -> {
-                    if (fingerprint.startsWith(REMOVAL)) {
-                        judgeRemoval(change, cluster, id, fingerprint.substring(REMOVAL.length()), seen)
-                                .ifPresent(problems::add);
-                    } else if (plan != null && fingerprint.equals(fingerprints.get(id))) {
-                        judge(change, cluster, plan.release(id).orElseThrow(), seen)
-                                .ifPresent(problems::add);
-                    }
-                });
-                change.hindered(
-                        cluster,
-                        problems.stream()
-                                .max(Comparator.comparing(BackendRefusedException.class::isInstance))
-                                .orElse(null));
-                });
+        tracker.observed(cluster, change -> {
+            Map<String, String> fingerprints = plan == null ? Map.of() : plan.fingerprints();
+            List<BackendException> problems = new ArrayList<>();
+            change.at(cluster).forEach((id, fingerprint) -> {
+                if (fingerprint.startsWith(REMOVAL)) {
+                    judgeRemoval(change, cluster, id, fingerprint.substring(REMOVAL.length()), seen)
+                            .ifPresent(problems::add);
+                } else if (plan != null && fingerprint.equals(fingerprints.get(id))) {
+                    judge(change, cluster, plan.release(id).orElseThrow(), seen).ifPresent(problems::add);
+                }
+            });
+            change.hindered(
+                    cluster,
+                    problems.stream()
+                            .max(Comparator.comparing(BackendRefusedException.class::isInstance))
+                            .orElse(null));
+        });
     }
 
     /** Answers what keeps the release from the cluster. */
@@ -131,6 +127,6 @@ final class ChangeTracker {
     }
 
     List<Delivery> deliveries() {
- return tracker.deliveries();
- }
+        return tracker.deliveries();
+    }
 }

@@ -7,7 +7,6 @@ import dev.trimtab.adapter.kit.DeliveryTracker;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -73,8 +72,8 @@ final class TargetStorage {
     }
 
     DeliveryTracker deliveryTracker() {
- return new DeliveryTracker(storage, prefix + CHANGES, "cluster");
- }
+        return new DeliveryTracker(storage, prefix + CHANGES, "cluster");
+    }
 
     /** The names of the adapter's ClusterGroups at a place; none after a restore. */
     Set<String> groups(String place) throws BackendUnavailableException {

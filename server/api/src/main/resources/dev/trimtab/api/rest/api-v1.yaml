@@ -3342,7 +3342,7 @@ components:
     SpecialFiles:
       type: object
       additionalProperties: {type: string}
-      description: What is neither a file nor a folder, by its path. Each is `link`, `submodule` or `other`.
+      description: What is neither a file nor a folder, by its path. Each is `link`, `submodule` or `other`. A file in a target's `_files` that cannot be sent as text is `binary` or `large`.
     UnrestoredTarget:
       type: object
       description: A target that is neither sent nor written back until it is released.

@@ -32,7 +32,9 @@ final class FileStorage implements Storage {
     @Override
     public synchronized void write(Map<String, @Nullable String> changes) throws IOException {
         changes.forEach((key, value) -> entries.compute(key, (_, _) -> value));
-        journal.write(JSON.writeValueAsString(changes), () -> JSON.valueToTree(entries).toString());
+        journal.write(
+                JSON.writeValueAsString(changes),
+                () -> JSON.valueToTree(entries).toString());
     }
 
     @Override

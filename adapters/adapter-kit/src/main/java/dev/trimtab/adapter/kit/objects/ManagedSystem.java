@@ -254,9 +254,9 @@ final class ManagedSystem implements AutoCloseable {
                 if (isReached) {
                     assignments.remove(target);
                     assignments.notifyAll();
- } else {
- assignment.failed(failure);
- }
+                } else {
+                    assignment.failed(failure);
+                }
                 if (isReached && assignment.wanted().isEmpty()) {
                     health.remove(target, address);
                 } else {

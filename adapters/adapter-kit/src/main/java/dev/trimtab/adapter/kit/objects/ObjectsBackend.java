@@ -11,18 +11,18 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
-import dev.trimtab.adapter.kit.Delivery;
-import dev.trimtab.adapter.kit.Storage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -112,7 +112,10 @@ public final class ObjectsBackend implements Backend {
                 translation,
                 client,
                 settings,
-                Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()), new FileStorage(folder.resolve("deliveries")), forgotten, AllowedHosts.ALL,
+                Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
+                new FileStorage(folder.resolve("deliveries")),
+                forgotten,
+                AllowedHosts.ALL,
                 _ -> Set.of(),
                 Fence.NONE);
     }
@@ -140,7 +143,10 @@ public final class ObjectsBackend implements Backend {
                 translation,
                 client,
                 settings,
-                Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()), context.storage(), forgotten, AllowedHosts.of(context),
+                Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
+                context.storage(),
+                forgotten,
+                AllowedHosts.of(context),
                 context::adapters,
                 context.fence());
     }
@@ -149,7 +155,9 @@ public final class ObjectsBackend implements Backend {
             Translation translation,
             SystemClient client,
             ObjectsSettings settings,
-            Ledgers ledgers, Storage storage, Set<URI> forgotten,
+            Ledgers ledgers,
+            Storage storage,
+            Set<URI> forgotten,
             AllowedHosts hosts,
             Function<TargetId, Set<String>> adapters,
             Fence fence)
@@ -164,7 +172,7 @@ public final class ObjectsBackend implements Backend {
         this.settings = settings;
         this.forgotten = Set.copyOf(forgotten);
         this.ledgers = ledgers;
- this.storage = storage;
+        this.storage = storage;
         this.hosts = hosts;
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
@@ -215,14 +223,15 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
-    private void assign(TargetId target, Configuration configuration, ChangeInfo info) throws BackendUnavailableException {
+    private void assign(TargetId target, Configuration configuration, ChangeInfo info)
+            throws BackendUnavailableException {
         Map<URI, SystemContent> wanted = translator(target).translate(configuration.json());
         deliveriesOf(target).accept(info.revision(), wanted, () -> {
             Set<URI> before = assigned.put(target, wanted.keySet());
             new Change(target, wanted, ledgers.of(target), health, this::watched, info)
-                .assign(
-                        recoveries.getOrDefault(target, new TreeMap<>()),
-                        before == null ? ledgers.of(target).knownSystems() : before);
+                    .assign(
+                            recoveries.getOrDefault(target, new TreeMap<>()),
+                            before == null ? ledgers.of(target).knownSystems() : before);
         });
         configurations.put(target, configuration.json());
     }
@@ -235,7 +244,8 @@ public final class ObjectsBackend implements Backend {
                     target,
                     storage,
                     ledgers.of(target),
-                    address -> Optional.ofNullable(systems.get(address)).flatMap(watched -> watched.system().assignment(target)),
+                    address -> Optional.ofNullable(systems.get(address))
+                            .flatMap(watched -> watched.system().assignment(target)),
                     forgotten,
                     client.unverifiable());
             deliveries.put(target, known);

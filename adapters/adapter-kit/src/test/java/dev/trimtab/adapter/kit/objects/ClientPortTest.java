@@ -259,7 +259,8 @@ class ClientPortTest {
         awaitDelivery(1, "pending 1 of 2 systems; the system 'http://two': ");
 
         backend.close();
-        backend = new ObjectsBackend(new Racks(), new Client(), new ObjectsSettings(SOON, NEVER, NEVER), folder, Set.of());
+        backend = new ObjectsBackend(
+                new Racks(), new Client(), new ObjectsSettings(SOON, NEVER, NEVER), folder, Set.of());
         backend.resume(Map.of(LAB, new Configuration(lab.deepCopy())));
         rack("a", ONE, 2);
         applyRevision(2);
@@ -268,7 +269,7 @@ class ClientPortTest {
         awaitDelivery(1, "pending 1 of 2 systems; the system 'http://two': ");
         systems.behave(TWO);
         awaitDelivery(1, "applied");
- assertThat(units(TWO, "b")).isEqualTo(1);
+        assertThat(units(TWO, "b")).isEqualTo(1);
     }
 
     @Test

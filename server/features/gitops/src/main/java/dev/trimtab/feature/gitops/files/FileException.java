@@ -7,6 +7,7 @@ public final class FileException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final transient List<Fault> faults;
+    private final boolean isAboutReference;
 
     /**
      * One thing that is wrong.
@@ -22,12 +23,27 @@ public final class FileException extends RuntimeException {
     }
 
     public FileException(List<Fault> faults) {
+        this(faults, false);
+    }
+
+    private FileException(List<Fault> faults, boolean isAboutReference) {
         super(faults.getFirst() + (faults.size() > 1 ? "; and " + (faults.size() - 1) + " more" : ""));
         this.faults = List.copyOf(faults);
+        this.isAboutReference = isAboutReference;
     }
 
     public FileException(String file, int line, String reason) {
         this(List.of(new Fault(file, line, reason)));
+    }
+
+    /** A file that a leaf refers to cannot be read. */
+    static FileException ofReference(String file, int line, String reason) {
+        return new FileException(List.of(new Fault(file, line, reason)), true);
+    }
+
+    /** Whether a reference is wrong. Writing the file anew would not repair that, but drop the reference. */
+    public boolean isAboutReference() {
+        return isAboutReference;
     }
 
     public List<Fault> faults() {

@@ -20,9 +20,11 @@ import java.util.Map;
 final class FileParser {
     private final TargetId target;
     private final SealingKeys keys;
+    private final References references;
     private final Map<Path, ParsedFile.Secret> sealed = new HashMap<>();
 
-    FileParser(TargetId target, SealingKeys keys) {
+    FileParser(TargetId target, SealingKeys keys, References references) {
+        this.references = references;
         this.target = target;
         this.keys = keys;
     }
@@ -41,7 +43,8 @@ final class FileParser {
         }
         Node document = DocumentReader.DEFAULT.one(text);
         Path top = schema.kind() == Kind.ROOT ? Path.ROOT : entry(schema, schema.path(), document);
-        return new ParsedFile(top, Values.members(schema, object(schema, top, document)), sealed, text);
+        return new ParsedFile(
+                top, Values.members(schema, object(schema, top, document)), sealed, references.names(), text);
     }
 
     private static Path entry(SchemaNode list, Path path, Node node) {
@@ -130,7 +133,10 @@ final class FileParser {
 
     private JsonNode value(SchemaNode schema, Path path, Node node) {
         if (Values.isLeaf(schema)) {
-            return schema.isSecret() && !schema.isKey() ? secret(schema, path, node) : plain(schema, node);
+            if (schema.isSecret() && !schema.isKey()) {
+                return secret(schema, path, node);
+            }
+            return References.isReference(schema, node) ? references.read(path, node) : plain(schema, node);
         }
         if (schema.kind() != Kind.LIST) {
             return object(schema, path, node);

@@ -55,7 +55,8 @@ public final class Operations {
             LiveFiles live, @Nullable TargetFiles base, TargetFiles files, boolean isWhole, Merge merge) {
         files.requireComplete();
         Map<String, Path> tops = isWhole || base == null ? live.files() : Map.of();
-        Set<String> names = new TreeSet<>(isWhole || base == null ? files.names() : files.differingFrom(base));
+        Set<String> differing = base == null ? files.names() : files.differingFrom(base);
+        Set<String> names = new TreeSet<>(isWhole ? files.names() : differing);
         names.addAll(tops.keySet());
         names.add(Layout.REST); // it has the containers that other files imply
         var operations = new Operations(live);
@@ -65,9 +66,7 @@ public final class Operations {
                 ParsedFile file = files.read(name);
                 ParsedFile old = base == null
                         ? null
-                        : !name.equals(Layout.REST) && Objects.equals(base.id(name), files.id(name))
-                                ? file
-                                : base.readIfValid(name);
+                        : !name.equals(Layout.REST) && !differing.contains(name) ? file : base.readIfValid(name);
                 Path top = file != null
                         ? file.top()
                         : old != null

@@ -11,8 +11,10 @@ import java.util.Map;
  * @param top the entry that it has, or the root
  * @param content in normal form, with the secrets opened
  * @param sealed the ciphertext of each secret
+ * @param references for each leaf whose value is a file of its own, the name of that file below the target's folder
  */
-public record ParsedFile(Path top, ObjectNode content, Map<Path, Secret> sealed, String text) {
+public record ParsedFile(
+        Path top, ObjectNode content, Map<Path, Secret> sealed, Map<Path, String> references, String text) {
     /** A secret in both forms. */
     record Secret(JsonNode value, String sealed) {}
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class TargetFiles {
     private final SealingKeys keys;
     private final Map<String, SchemaNode> lists = new HashMap<>();
     private @Nullable Map<String, FileException.Fault> namesakes;
+    private @Nullable ReferenceCounts referenceCounts;
 
     public TargetFiles(TargetId target, SchemaNode root, TargetFolder folder, SealingKeys keys) {
         this.target = target;
@@ -80,11 +82,13 @@ public final class TargetFiles {
         return files.keySet();
     }
 
-    /** The names of the files that are not the same in both. */
+    /** The names of the files that are not the same in both; all, if one that they may refer to is not. */
     public Set<String> differingFrom(TargetFiles other) {
         Set<String> names = new TreeSet<>(files.keySet());
         names.addAll(other.files.keySet());
-        names.removeIf(name -> Objects.equals(id(name), other.id(name)));
+        if (folder.hasSameReferable(other.folder)) {
+            names.removeIf(name -> Objects.equals(id(name), other.id(name)));
+        }
         return names;
     }
 
@@ -117,7 +121,7 @@ public final class TargetFiles {
                             + lists.keySet().stream().sorted().limit(20).toList());
         }
         try {
-            ParsedFile parsed = new FileParser(target, keys).parse(schema, text(file));
+            ParsedFile parsed = parse(name, schema, text(file));
             if (isRest) {
                 addContainers(root, parsed.content());
             } else if (!Layout.file(root, parsed.top()).equals(name)) {
@@ -128,6 +132,10 @@ public final class TargetFiles {
         } catch (DocumentException e) {
             throw new FileException(target + "/" + name, e.line(), e.reason());
         }
+    }
+
+    private ParsedFile parse(String name, SchemaNode schema, String text) {
+        return new FileParser(target, keys, new References(target, name, folder)).parse(schema, text);
     }
 
     private static String text(@Nullable FileText file) {
@@ -149,6 +157,22 @@ public final class TargetFiles {
         try {
             return read(name);
         } catch (FileException _) {
+            return null;
+        }
+    }
+
+    /**
+     * For whoever replaces a file that cannot be read: null for such a file.
+     *
+     * @throws FileException if one of its references is wrong
+     */
+    public @Nullable ParsedFile readToRepair(String name) {
+        try {
+            return read(name);
+        } catch (FileException e) {
+            if (e.isAboutReference()) {
+                throw e;
+            }
             return null;
         }
     }
@@ -219,11 +243,41 @@ public final class TargetFiles {
                 .orElse(member);
     }
 
-    /** The text for a file's new content. An unchanged secret keeps its ciphertext, and the old text its comments and its layout. */
-    public String text(Path top, ObjectNode content, @Nullable ParsedFile old) {
+    /**
+     * The texts for a file's new content, by name: its own, and those of the files that it refers to and that change. A file that another
+     * leaf may refer to stays as it is, and the changed value takes the place of the reference.
+     */
+    public Map<String, String> texts(Path top, ObjectNode content, @Nullable ParsedFile old) {
+        Map<String, String> texts = new TreeMap<>();
+        Map<Path, String> kept = new HashMap<>();
+        if (old != null && !old.references().isEmpty()) {
+            ObjectNode normal = Values.members(root.descendant(top).orElseThrow(), content);
+            old.references().forEach((leaf, name) -> {
+                JsonNode value = Values.at(root, top, normal, leaf);
+                if (Values.same(value, Values.at(root, top, old.content(), leaf))) {
+                    kept.put(leaf, name);
+                } else if (value != null && mayWrite(name, value.asText())) {
+                    kept.put(leaf, name);
+                    texts.put(name, value.asText());
+                }
+            });
+        }
+        texts.put(Layout.file(root, top), text(top, content, old, kept));
+        return texts;
+    }
+
+    private boolean mayWrite(String referred, String text) {
+        if (referenceCounts == null) {
+            referenceCounts = new ReferenceCounts(this, files);
+        }
+        return !text.isEmpty() && References.fits(text) && !referenceCounts.isShared(referred);
+    }
+
+    /** An unchanged secret keeps its ciphertext, and the old text its comments and its layout. */
+    private String text(Path top, ObjectNode content, @Nullable ParsedFile old, Map<Path, String> references) {
         SchemaNode schema = root.descendant(top).orElseThrow();
         ObjectNode normal = Values.members(schema, content);
-        JsonNode written = written(schema, top, normal, old == null ? Map.of() : old.sealed());
+        JsonNode written = written(schema, top, normal, old == null ? Map.of() : old.sealed(), references);
         if (old == null) {
             return YamlText.of(written);
         }
@@ -233,17 +287,27 @@ public final class TargetFiles {
         String anew = YamlText.of(written);
         try {
             String edited = YamlEditor.change(old.text(), written, new SchemaShape(schema));
-            return Values.same(content(schema, edited), content(schema, anew)) ? edited : anew;
-        } catch (YamlEngineException | DocumentException _) {
+            ParsedFile wanted = parse(Layout.file(root, top), schema, anew);
+            ParsedFile got = parse(Layout.file(root, top), schema, edited);
+            return Values.same(got.content(), wanted.content())
+                            && got.references().equals(wanted.references())
+                    ? edited
+                    : anew;
+        } catch (YamlEngineException | DocumentException | FileException _) {
             return anew; // JSON can have what YAML cannot, such as tabs
         }
     }
 
-    private JsonNode content(SchemaNode schema, String text) {
-        return new FileParser(target, keys).parse(schema, text).content();
-    }
-
-    private JsonNode written(SchemaNode schema, Path path, JsonNode value, Map<Path, ParsedFile.Secret> known) {
+    private JsonNode written(
+            SchemaNode schema,
+            Path path,
+            JsonNode value,
+            Map<Path, ParsedFile.Secret> known,
+            Map<Path, String> references) {
+        String referred = references.isEmpty() ? null : references.get(path);
+        if (referred != null) {
+            return References.to(referred);
+        }
         if (Values.isLeaf(schema)) {
             return schema.isSecret() && !schema.isKey()
                     ? sealed(path, value, known.get(path))
@@ -252,13 +316,17 @@ public final class TargetFiles {
         if (value.isArray()) {
             return Values.array(value.valueStream()
                     .map(entry -> written(
-                            schema, schema.hasSecrets() ? Values.entry(schema, path, entry) : path, entry, known))
+                            schema,
+                            schema.hasSecrets() || !references.isEmpty() ? Values.entry(schema, path, entry) : path,
+                            entry,
+                            known,
+                            references))
                     .toList());
         }
         ObjectNode members = Values.object();
         value.forEachEntry((name, member) -> {
             SchemaNode child = name.startsWith("@") ? null : schema.child(name);
-            members.set(name, child == null ? member : written(child, path.child(name), member, known));
+            members.set(name, child == null ? member : written(child, path.child(name), member, known, references));
         });
         return members;
     }

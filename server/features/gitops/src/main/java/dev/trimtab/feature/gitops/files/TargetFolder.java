@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.files;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.document.ConfigFiles;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything in the folder of one target. This is the one place that decides whether a thing is read, ignored or an error, for export, plan,
@@ -30,6 +32,9 @@ public final class TargetFolder {
     private final String prefix;
     /** What is read, by its name below the folder. */
     private final Map<String, FileText> files = new HashMap<>();
+    /** What leaves may refer to, by its name below the folder. It is read, or an error, only if one does. */
+    private final Map<String, FileText> referable = new HashMap<>();
+
     /** Everything else, by its whole path. */
     private final SortedMap<String, FileText> unread = new TreeMap<>();
 
@@ -48,7 +53,9 @@ public final class TargetFolder {
             String target = ConfigFiles.target(path);
             if (!target.isEmpty() && (path.contains("/") || file.special() != null)) {
                 TargetFolder folder = folders.computeIfAbsent(new TargetId(target), TargetFolder::new);
-                if (file.special() == null && ConfigFiles.isRead(path)) {
+                if (ConfigFiles.isReferable(path)) {
+                    folder.referable.put(path.substring(folder.prefix.length()), file);
+                } else if (file.special() == null && ConfigFiles.isRead(path)) {
                     folder.files.put(path.substring(folder.prefix.length()), file);
                 } else {
                     folder.unread.put(path, file);
@@ -69,13 +76,36 @@ public final class TargetFolder {
     public TargetFolder copy(TargetId target) {
         var copy = new TargetFolder(target);
         copy.files.putAll(files);
+        copy.referable.putAll(referable);
         copy.unread.putAll(unread);
         return copy;
     }
 
-    /** The files that are read, by their names below the folder. The map can be edited. */
+    /** The files that are read, by their names below the folder.  */
     public Map<String, FileText> files() {
         return files;
+    }
+
+    /** Sets or, with null, removes a file that is read or may be referred to. */
+    public void put(String name, @Nullable FileText file) {
+        (ConfigFiles.isReferable(prefix + name) ? referable : files).compute(name, (_, _) -> file);
+    }
+
+    Map<String, FileText> referable() {
+        return referable;
+    }
+
+    /** Whether both have the same files that are read or may be referred to. */
+    public boolean hasSameFiles(TargetFolder other) {
+        return ids(files).equals(ids(other.files)) && hasSameReferable(other);
+    }
+
+    boolean hasSameReferable(TargetFolder other) {
+        return ids(referable).equals(ids(other.referable));
+    }
+
+    private static Map<String, String> ids(Map<String, FileText> files) {
+        return Maps.transformValues(files, FileText::id);
     }
 
     public boolean hasFiles() {

@@ -50,7 +50,7 @@ public record Exporter(ReadService reads, SealingKeys keys) {
      *
      * @param named empty for all targets
      * @param earlier files whose ciphertexts and comments are kept, and their values that the reader may not see
-     * @throws FileException if a link or a submodule is in the way
+     * @throws FileException if a link or a submodule is in the way, or a reference is wrong
      */
     public Export export(Principal principal, List<TargetId> named, Map<String, FileText> earlier) {
         List<VisibleTarget> targets = named.isEmpty()
@@ -86,14 +86,19 @@ public record Exporter(ReadService reads, SealingKeys keys) {
             export.partial().add(live.target());
         }
         live.files().forEach((name, top) -> {
-            String text;
+            Map<String, String> texts;
             try {
-                text = text(live, top, old, name, export);
+                texts = texts(live, top, old, name, export);
             } catch (FileException e) {
+                if (e.isAboutReference()) {
+                    throw e;
+                }
                 export.skipped().addAll(e.faults());
-                text = Objects.requireNonNull(folder.files().get(name)).text().get();
+                texts = Map.of(
+                        name,
+                        Objects.requireNonNull(folder.files().get(name)).text().get());
             }
-            export.files().put(live.target() + "/" + name, text);
+            texts.forEach((file, text) -> export.files().put(live.target() + "/" + file, text));
         });
         for (String name : new TreeSet<>(old.names())) {
             ParsedFile file = export.files().containsKey(live.target() + "/" + name) ? null : old.readIfValid(name);
@@ -104,22 +109,22 @@ public record Exporter(ReadService reads, SealingKeys keys) {
     }
 
     /** Only somebody who sees all of a file may replace one that cannot be read; for others that is a {@link FileException}. */
-    private static String text(LiveFiles live, Path top, TargetFiles old, String name, Export export) {
+    private static Map<String, String> texts(LiveFiles live, Path top, TargetFiles old, String name, Export export) {
         ObjectNode content = Objects.requireNonNull(live.read(top));
         boolean isMasked = live.root().hasSecrets() && content.toString().contains(Mask.JSON);
         if (isMasked) {
             export.masked().add(live.target());
         }
         if (!old.names().contains(name)) {
-            return old.text(top, content, null);
+            return old.texts(top, content, null);
         }
         if (!isMasked && !live.hides(top)) {
-            return old.text(top, content, old.readIfValid(name));
+            return old.texts(top, content, old.readToRepair(name));
         }
         ParsedFile file = Objects.requireNonNull(old.read(name));
         var merge = new Merge(place ->
                 place.theirs() == null && !live.wouldShow(place.path()) ? Merge.Choice.OURS : Merge.Choice.THEIRS);
         JsonNode merged = merge.of(live.root().descendant(top).orElseThrow(), top, file.content(), null, content);
-        return old.text(top, (ObjectNode) Objects.requireNonNull(merged), file);
+        return old.texts(top, (ObjectNode) Objects.requireNonNull(merged), file);
     }
 }

@@ -21,6 +21,7 @@ import dev.trimtab.feature.gitops.files.TargetFolder;
 import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ final class Checkout {
         this.keys = keys;
         this.commit = commit;
         if (!commit.isEmpty()) {
-            remote.entries(commit).forEach((path, entry) -> all.put(path, file(entry)));
+            remote.entries(commit).forEach((path, entry) -> all.put(path, file(path, entry)));
         }
         folders = TargetFolder.byTarget(all);
     }
@@ -66,9 +67,9 @@ final class Checkout {
         return new Checkout(this, files);
     }
 
-    private FileText file(Remote.Entry entry) {
+    private FileText file(String path, Remote.Entry entry) {
         return switch (entry.kind()) {
-            case FILE -> new FileText(entry.id(), () -> text(entry.id()));
+            case FILE -> new FileText(entry.id(), () -> text(path, entry.id()));
             case LINK -> FileText.of(ConfigFiles.Special.LINK);
             case SUBMODULE -> FileText.of(ConfigFiles.Special.SUBMODULE);
         };
@@ -83,9 +84,16 @@ final class Checkout {
         return copy;
     }
 
-    private String text(String id) {
+    private String text(String path, String id) {
         try {
-            return Encodings.decode(remote.content(id));
+            byte[] bytes = remote.content(id);
+            if (!ConfigFiles.isReferable(path)) {
+                return Encodings.decode(bytes);
+            }
+            ConfigFiles.unfit(bytes).ifPresent(kind -> {
+                throw new DocumentException(1, kind.reason());
+            });
+            return new String(bytes, StandardCharsets.UTF_8);
         } catch (BackendRefusedException e) {
             throw new DocumentException(1, String.valueOf(e.getMessage()));
         } catch (BackendException e) {
@@ -122,9 +130,7 @@ final class Checkout {
     void put(TargetId target, String name, @Nullable String text) {
         put(target + "/" + name, text);
         FileText file = all.get(target + "/" + name);
-        folders.computeIfAbsent(target, _ -> TargetFolder.missing(target, all))
-                .files()
-                .compute(name, (_, _) -> file);
+        folders.computeIfAbsent(target, _ -> TargetFolder.missing(target, all)).put(name, file);
     }
 
     void put(String path, @Nullable String text) {
@@ -143,11 +149,11 @@ final class Checkout {
      * Merges the configuration into one file.
      *
      * @param before the configuration that {@code merge} is told as the base; null for none
-     * @param repairs whether a file that cannot be read is replaced; otherwise that is a {@link FileException}
+     * @param repairs whether a file that cannot be read is replaced, unless a reference is what is wrong; otherwise that is a {@link FileException}
      */
     void merge(TargetFiles files, LiveFiles live, @Nullable LiveFiles before, Path top, Merge merge, boolean repairs) {
         String name = Layout.file(live.root(), top);
-        ParsedFile old = repairs ? files.readIfValid(name) : files.read(name);
+        ParsedFile old = repairs ? files.readToRepair(name) : files.read(name);
         JsonNode ours = old == null ? (top.isRoot() ? Values.object() : null) : old.content();
         JsonNode merged = merge.of(
                 live.root().descendant(top).orElseThrow(),
@@ -156,7 +162,11 @@ final class Checkout {
                 before == null ? null : before.read(top),
                 live.read(top));
         if (old == null || !Values.same(ours, merged)) {
-            put(live.target(), name, merged instanceof ObjectNode content ? files.text(top, content, old) : null);
+            if (merged instanceof ObjectNode content) {
+                files.texts(top, content, old).forEach((file, text) -> put(live.target(), file, text));
+            } else {
+                put(live.target(), name, null);
+            }
         }
     }
 
@@ -177,9 +187,9 @@ final class Checkout {
         int slash = path.indexOf('/');
         if (file != null && slash > 0) {
             String id = file.id();
-            var stored = new FileText(id, () -> text(id));
+            var stored = new FileText(id, () -> text(path, id));
             all.put(path, stored);
-            folder(new TargetId(path.substring(0, slash))).files().put(path.substring(slash + 1), stored);
+            folder(new TargetId(path.substring(0, slash))).put(path.substring(slash + 1), stored);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.trimtab.feature.gitops.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.Maps;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.authz.Principal;
@@ -14,7 +13,6 @@ import dev.trimtab.engine.json.Mask;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.authority.Overrides;
 import dev.trimtab.feature.gitops.files.FileException;
-import dev.trimtab.feature.gitops.files.FileText;
 import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
@@ -156,11 +154,7 @@ final class CommitPlanner {
 
     /** Whether a target's files are other than in the commit before. */
     boolean changesFiles(TargetId target) throws BackendException {
-        return !ids(base(before.commit), target).equals(ids(checkout, target));
-    }
-
-    private static Map<String, String> ids(Checkout files, TargetId target) {
-        return Maps.transformValues(files.folder(target).files(), FileText::id);
+        return !base(before.commit).folder(target).hasSameFiles(checkout.folder(target));
     }
 
     /** The commit that a target has got last; empty if it has got none, whatever an earlier target of its name had. */

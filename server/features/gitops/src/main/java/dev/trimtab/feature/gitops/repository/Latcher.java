@@ -362,7 +362,7 @@ final class Latcher {
         ObjectNode content = file.content().deepCopy();
         boolean isSet = Values.set(root, file.top(), content, leaf.at.path(), leaf.value(due.step()));
         if (isSet) {
-            checkout.put(leaf.target, name, files.text(file.top(), content, file));
+            files.texts(file.top(), content, file).forEach((edited, text) -> checkout.put(leaf.target, edited, text));
         }
         return isSet;
     }

@@ -20,6 +20,7 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.document.ConfigFiles;
+import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -45,6 +46,10 @@ import java.util.stream.Stream;
 /** {@code /api/v1/export} and {@code /api/v1/plans}. */
 public final class PlanResource {
     private static final int LISTED_MAX = 100;
+    private static final FileText UNSENT = new FileText("", () -> {
+        throw new DocumentException(
+                1, "it is empty, or the command line is too old to send it; write \"\" for an empty text");
+    });
 
     private final GitOps gitOps;
     private final ReadService reads;
@@ -216,7 +221,10 @@ public final class PlanResource {
             if (!text.isTextual()) {
                 throw Json.malformed("each member of 'files' is the text of a file");
             }
-            files.put(name, FileText.of(text.asText()));
+            // Earlier clients send an empty text for each file that is neither YAML nor JSON.
+            boolean mayBeUnsent =
+                    text.asText().isEmpty() && ConfigFiles.isReferable(name) && !name.matches(".*\\.(ya?ml|json)");
+            files.put(name, mayBeUnsent ? UNSENT : FileText.of(text.asText()));
         });
         body.path("special")
                 .forEachEntry((name, kind) -> files.put(
@@ -225,8 +233,8 @@ public final class PlanResource {
                                 .filter(one ->
                                         one.name().toLowerCase(Locale.ROOT).equals(kind.asText()))
                                 .findAny()
-                                .orElseThrow(() ->
-                                        Json.malformed("each member of 'special' is link, submodule or other")))));
+                                .orElseThrow(() -> Json.malformed(
+                                        "each member of 'special' is link, submodule, other, binary or large")))));
         return files;
     }
 
