@@ -33,6 +33,9 @@ final class ObjectDeliveries {
     /** What the systems were assigned last; null before the first assignment since the start. */
     private @Nullable Map<String, Fingerprints> assigned;
 
+    /** Whether that was the first assignment since the start, so that no earlier one can be under way. */
+    private boolean isFirst;
+
     /** @param assignments what a system has yet to get of the target */
     ObjectDeliveries(
             TargetId target,
@@ -74,6 +77,7 @@ final class ObjectDeliveries {
                 system -> withRemovals(at(now, system), at(before, system), awaited.getOrDefault(system, Set.of())),
                 system -> at(before, system).byId());
         assign.run();
+        isFirst = assigned == null;
         assigned = now;
     }
 
@@ -109,10 +113,10 @@ final class ObjectDeliveries {
         URI address = URI.create(system);
         Optional<Assignment> assignment = assignments.apply(address);
         BackendException failure = assignment.map(Assignment::failure).orElse(null);
-        if (assignment.isPresent() && failure == null) {
+        if (assignment.isPresent() && failure == null && !isFirst) {
             return;
         }
-        Predicate<String> isDone = failure == null ? _ -> true : done(address, wanted);
+        Predicate<String> isDone = assignment.isEmpty() ? _ -> true : done(address, wanted);
         tracker.observed(system, change -> {
             change.at(system).forEach((id, fingerprint) -> {
                 if (fingerprint.equals(wanted.byId().getOrDefault(id, REMOVAL)) && isDone.test(id)) {
@@ -123,7 +127,7 @@ final class ObjectDeliveries {
         });
     }
 
-    /** Says which objects are as wanted at a system that did not take all of them. */
+    /** Says which objects are as wanted at a system that may not have all of them. */
     private Predicate<String> done(URI system, Fingerprints wanted) {
         Set<String> present =
                 ledger.present(system).stream().map(Fingerprints::id).collect(Collectors.toSet());
