@@ -11,17 +11,20 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -77,6 +80,9 @@ public final class ObjectsBackend implements Backend {
     /** The systems that got a part of a target's last change, if they converge in the background. */
     private final Map<TargetId, Set<URI>> assigned = new ConcurrentHashMap<>();
 
+    private final Map<TargetId, ObjectDeliveries> deliveries = new ConcurrentHashMap<>();
+    private final Storage storage;
+
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
     private final SystemsHealth health;
@@ -107,6 +113,7 @@ public final class ObjectsBackend implements Backend {
                 client,
                 settings,
                 Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
+                new FileStorage(folder.resolve("deliveries")),
                 forgotten,
                 AllowedHosts.ALL,
                 _ -> Set.of(),
@@ -137,6 +144,7 @@ public final class ObjectsBackend implements Backend {
                 client,
                 settings,
                 Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
+                context.storage(),
                 forgotten,
                 AllowedHosts.of(context),
                 context::adapters,
@@ -148,6 +156,7 @@ public final class ObjectsBackend implements Backend {
             SystemClient client,
             ObjectsSettings settings,
             Ledgers ledgers,
+            Storage storage,
             Set<URI> forgotten,
             AllowedHosts hosts,
             Function<TargetId, Set<String>> adapters,
@@ -163,6 +172,7 @@ public final class ObjectsBackend implements Backend {
         this.settings = settings;
         this.forgotten = Set.copyOf(forgotten);
         this.ledgers = ledgers;
+        this.storage = storage;
         this.hosts = hosts;
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
@@ -213,14 +223,45 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
-    private void assign(TargetId target, Configuration configuration, ChangeInfo info) {
+    private void assign(TargetId target, Configuration configuration, ChangeInfo info)
+            throws BackendUnavailableException {
         Map<URI, SystemContent> wanted = translator(target).translate(configuration.json());
-        Set<URI> before = assigned.put(target, wanted.keySet());
-        new Change(target, wanted, ledgers.of(target), health, this::watched, info)
-                .assign(
-                        recoveries.getOrDefault(target, new TreeMap<>()),
-                        before == null ? ledgers.of(target).knownSystems() : before);
+        deliveriesOf(target).accept(info.revision(), wanted, () -> {
+            Set<URI> before = assigned.put(target, wanted.keySet());
+            new Change(target, wanted, ledgers.of(target), health, this::watched, info)
+                    .assign(
+                            recoveries.getOrDefault(target, new TreeMap<>()),
+                            before == null ? ledgers.of(target).knownSystems() : before);
+        });
         configurations.put(target, configuration.json());
+    }
+
+    /** One thread at a time for each target. */
+    private ObjectDeliveries deliveriesOf(TargetId target) throws BackendUnavailableException {
+        ObjectDeliveries known = deliveries.get(target);
+        if (known == null) {
+            known = new ObjectDeliveries(
+                    target,
+                    storage,
+                    ledgers.of(target),
+                    address -> Optional.ofNullable(systems.get(address))
+                            .flatMap(watched -> watched.system().assignment(target)),
+                    forgotten,
+                    client.unverifiable());
+            deliveries.put(target, known);
+        }
+        return known;
+    }
+
+    @Override
+    public boolean reportsDeliveries() {
+        return client.convergesInBackground();
+    }
+
+    @Override
+    public List<Delivery> deliveries(TargetId target) {
+        ObjectDeliveries known = deliveries.get(target);
+        return known == null ? List.of() : known.deliveries();
     }
 
     /** Sets its YANG actions, before it is handed to the kit. */
@@ -315,6 +356,14 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public void release(TargetId target) {
+        if (client.convergesInBackground()) {
+            try {
+                deliveriesOf(target).clear();
+            } catch (BackendUnavailableException e) {
+                throw new UncheckedIOException(new IOException(e.reason(), e));
+            }
+            deliveries.remove(target);
+        }
         Set<URI> concerned = new TreeSet<>(ledgers.of(target).knownSystems());
         systems.forEach((address, watched) -> {
             if (watched.system().isUnfinished(target)) {
@@ -371,10 +420,18 @@ public final class ObjectsBackend implements Backend {
                 .forEach(system -> log.atInfo().addKeyValue("system", system).log("system to forget holds nothing"));
         known.forEach(this::watched);
         if (client.convergesInBackground()) {
-            accepted.forEach((target, configuration) -> assign(target, configuration, ChangeInfo.NONE));
+            accepted.forEach(this::reassign);
         }
         systems.values().forEach(system -> system.watch().start());
         isResumed = true;
+    }
+
+    private void reassign(TargetId target, Configuration configuration) {
+        try {
+            assign(target, configuration, ChangeInfo.NONE);
+        } catch (BackendUnavailableException e) {
+            throw new UncheckedIOException(new IOException(e.reason(), e));
+        }
     }
 
     @Override
