@@ -13,7 +13,7 @@ public final class TargetCache<T> {
 
     private record Entry<T>(Object version, T result) {}
 
-    /** @param version is equal for as long as the result is; it must not hold the tree */
+    /** The results for these targets. A {@code version} is equal for as long as the result is, and must not hold the tree. */
     public List<T> of(List<TargetView> views, Function<TargetView, Object> version, Function<TargetView, T> compute) {
         Map<TargetId, Entry<T>> next = new HashMap<>();
         for (TargetView view : views) {
