@@ -173,7 +173,7 @@ public final class AlarmsCommand implements Callable<Integer> {
                 required = true,
                 paramLabel = "TIME",
                 converter = Seconds.class,
-                description = "such as 30m or 8h, up to 30 days; rounded up to minutes")
+                description = "such as 30m, 8h or 7d, up to 30d; rounded up to minutes")
         private long seconds;
 
         Shelve(Terminal terminal) {

@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a time such as {@code 90s}, {@code 10m} or {@code 2h} as seconds. It needs its unit: routers count minutes, and gNMI seconds. */
+/** Reads a time such as {@code 90s}, {@code 10m}, {@code 2h} or {@code 7d} as seconds. It needs its unit: routers count minutes, and gNMI seconds. */
 public final class Seconds implements ITypeConverter<Long> {
-    private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,5})([smh])");
+    private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,5})([smhd])");
 
     @Override
     public Long convert(String text) {
@@ -17,6 +17,7 @@ public final class Seconds implements ITypeConverter<Long> {
         }
         return Long.parseLong(time.group(1))
                 * switch (time.group(2)) {
+                    case "d" -> 86_400;
                     case "h" -> 3600;
                     case "m" -> 60;
                     default -> 1;

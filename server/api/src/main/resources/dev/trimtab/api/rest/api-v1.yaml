@@ -3091,7 +3091,7 @@ components:
         severity: {type: string, enum: [indeterminate, warning, minor, major, critical]}
         text: {type: string, description: The cause.}
         advice: {type: string, description: What to do.}
-        link: {type: string, description: The page of the portal where it is mended.}
+        link: {type: string, description: 'The page where it is mended, below `/portal`.'}
         raised: {type: string, format: date-time}
         changed: {type: string, format: date-time}
         operatorState: {type: string, enum: [none, ack, closed]}

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms;
 
+import dev.trimtab.feature.alarms.list.AlarmGroup;
 import com.google.common.base.Suppliers;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
@@ -72,7 +73,8 @@ public final class AlarmsFeature implements Feature {
                 new ServerAlarms(platform, disk),
                 new NodeAlarms(platform.cluster(), platform.clock()),
                 new RuleAlarms(targets, () -> settings().rules()),
-                new PoolAlarms(targets, network),
+                new SettingsAlarms(targets, platform.models(), this::settings),
+new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
                 probes,
                 new SiteAlarms(targets, probes),
@@ -131,9 +133,8 @@ public final class AlarmsFeature implements Feature {
         samples.gauge("alarms_fresh", "1 if every source of alarms has been checked lately")
                 .add(now.sources().unchecked().isEmpty() ? 1 : 0);
         Samples.Family alarms = samples.gauge(
-                "alarms", "Raised alarms that are neither closed nor shelved", "target", "type", "severity");
-        now.list().all().stream()
-                .filter(Alarm::needsSomebody)
+                "alarms", "Raised alarms that are not closed, shelved or beneath another one", "target", "type", "severity");
+        AlarmGroup.of(now.list().all().stream().filter(Alarm::isRaised).toList()).stream().map(AlarmGroup::top).filter(Alarm::needsSomebody)
                 .collect(Collectors.groupingBy(
                         alarm -> List.of(
                                 alarm.id().target().value(),

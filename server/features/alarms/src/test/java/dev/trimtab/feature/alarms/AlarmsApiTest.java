@@ -231,17 +231,16 @@ class AlarmsApiTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             rule/a  | {'model': 'aether', 'path': '/site/upf/port', 'above': 1} | has a config false number at /site/upf/port
             rule/a  | {'model': 'aether', 'path': '/site/upf/measured/up', 'equals': 'no'} | that can be 'no'
-            rule/a  | {'model': 'aether', 'target': ['probe'], 'path': '/site/upf/measured/dropped', 'above': 1} | not each of its targets
+            rule/a  | {'model': 'aether', 'path': '/site[site-id=a][site-id=b]/upf/measured/dropped', 'above': 1} | no version
             rule/a  | {'model': 'aether', 'path': '/site/upf/measured/dropped', 'above': 1, 'clear-at': 2} | clear-at is at most
             rule/a  | {'model': 'system', 'path': '/system/alarms/alarm-list/number-of-alarms', 'above': 1} | no version
             shelf/a | {'alarm-type': ['unreachable']} | there is no alarm type unreachable
             shelf/a | {'resource': ['acme:/sites']} | /sites is no node of acme
             shelf/a | {'resource': ['acme:/site[site-id']} | is no resource
-            shelf/a | {'resource': ['umbrella:/']} | there is no target umbrella
+            shelf/a | {'resource': ['acme:/'], 'until': '2027-02-30T06:00:00Z'} | no date and time
             shelf/a | {'description': 'all'} | Name resources
             route/a | {'alertmanager': {'url': 'http://127.0.0.1:1'}} | 127.0.0.1:1 is not allowed
             route/a | {'alertmanager': {'url': 'http://127.0.0.1:1', 'credentials': 'a'}} | only sent over HTTPS
-            route/a | {'target': ['acne'], 'alertmanager': {'url': 'http://127.0.0.1:1'}} | there is no target acne
             route/a | {'mail': {'server': '127.0.0.1', 'from': 'a@example.org, b', 'to': ['b@example.org']}} | an address alone
             """)
     void settingsThatCannotWorkAreRefused(String entry, String body, String cause) {
@@ -276,6 +275,22 @@ class AlarmsApiTest {
 
         report.accept(new Edit.Put(Path.parse(leaf), "\"50\"", null));
         awaitNone();
+    }
+
+    @Test
+    void aTargetThatIsGoneTakesItsAlarmsAlongAndLeavesItsShelfUsable() {
+        raise("acme:/");
+        rest.post(alarm("target", "acme").path("url").asText() + "/shelve", "{'minutes': 30}");
+        rest.delete(SYSTEM + "/targets/target/acme");
+        found.clear();
+        await().untilAsserted(() -> assertThat(rest.get(SYSTEM + "/alarms").text()).doesNotContain("acme"));
+
+        assertThat(rest.put(SYSTEM + "/alarms/shelf/works", "{'resource': ['acme:/site']}").status()).isEqualTo(201);
+        assertThat(alarm("type", "setting-without-effect").path("text").asText()).isEqualTo("The shelf works names the target acme, which does not exist");
+
+        rest.put(SYSTEM + "/targets/target/acme", "{'model': 'aether', 'version': '2.1.0'}");
+        awaitNone();
+        raise("acme:/");
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class AlarmList {
     /** Takes what the source of these types has found. */
     synchronized void update(Set<String> types, Debounce debounce, Check check) {
         Map<AlarmId, Alarm> own = Maps.filterKeys(alarms, id -> id != null && types.contains(id.type()));
-        List<Alarm> changes = debounce.changes(check, own, now());
+        List<Alarm> changes = debounce.changes(check, own, tree::isGone, now());
         log(changes);
         changes.forEach(this::put);
         boolean areCausesNew = false;
@@ -133,7 +133,7 @@ public final class AlarmList {
             for (int i = 0; i < cleared.size(); i++) {
                 Alarm alarm = cleared.get(i);
                 boolean isOld = alarm.changed().plus(CLEARED_KEPT).isBefore(now) && !isShelvedByPerson(alarm, now);
-                if (isOld || i >= CLEARED_MAX) {
+                if (isOld || i >= CLEARED_MAX || tree.isGone(alarm.id().target())) { // or the next target of that name would get what people said
                     remove(alarm.id());
                 }
             }

@@ -42,7 +42,11 @@ public record AlarmTree(Targets targets, InstantSource clock) {
         showFresh(false);
     }
 
-    void showFresh(boolean isFresh) {
+    boolean isGone(TargetId target) {
+return targets.findLoaded(target).isEmpty() && targets.settings(target).isEmpty() && !targets.loading().contains(target);
+}
+
+void showFresh(boolean isFresh) {
         report(List.of(put(LIST.child("is-fresh"), JsonNodeFactory.instance.booleanNode(isFresh))));
     }
 

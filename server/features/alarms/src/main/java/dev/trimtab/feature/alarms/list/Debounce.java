@@ -1,5 +1,7 @@
 package dev.trimtab.feature.alarms.list;
 
+import java.util.function.Predicate;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Finding;
 import java.time.Duration;
@@ -29,7 +31,7 @@ final class Debounce {
      *
      * @param own the source's entries of the list, cleared ones too
      */
-    List<Alarm> changes(Check check, Map<AlarmId, Alarm> own, Instant now) {
+    List<Alarm> changes(Check check, Map<AlarmId, Alarm> own, Predicate<TargetId> isGone, Instant now) {
         List<Alarm> changes = new ArrayList<>();
         foundSince.keySet().removeIf(id -> !check.found().containsKey(id));
         flapped.values().removeIf(time -> hasPassed(time, QUIET.multipliedBy(2), now));
@@ -39,7 +41,7 @@ final class Debounce {
                     .ifPresent(changes::add);
         }
         for (Alarm alarm : own.values()) {
-            if (alarm.isRaised() && !check.found().containsKey(alarm.id()) && clears(alarm.id(), check, now)) {
+            if (alarm.isRaised() && !check.found().containsKey(alarm.id()) && (isGone.test(alarm.id().target()) || clears(alarm.id(), check, now))) {
                 absentSince.remove(alarm.id());
                 changes.add(alarm.clearedAt(now));
             }

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.alarms.list;
 
+import com.google.common.collect.Comparators;
+import java.time.format.DateTimeParseException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Resource;
@@ -25,14 +27,26 @@ public record Shelf(
         List<String> resources,
         Set<String> types,
         @Nullable Instant until) {
+    /** Stands for an {@code until} that is no time. Such a shelf matches nothing. */
+    public static final Instant NO_TIME = Instant.MIN;
+
+    private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
+
     public static Shelf parse(JsonNode json) {
         return new Shelf(
                 json.path("name").asText(),
                 json.path("resource").valueStream().map(JsonNode::asText).toList(),
                 json.path("alarm-type").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-                json.has("until")
-                        ? OffsetDateTime.parse(json.path("until").asText()).toInstant()
-                        : null);
+                json.has("until") ? time(json.path("until").asText()) : null);
+    }
+
+    /** The model's pattern also takes the 30th of February. */
+    private static Instant time(String text) {
+        try {
+            return Comparators.min(OffsetDateTime.parse(text).toInstant(), LATEST);
+        } catch (DateTimeParseException _) {
+            return NO_TIME;
+        }
     }
 
     /** Whether it matches an alarm. A resource that cannot be read as one matches none. */

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.route;
 
+import java.util.UUID;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Finding;
@@ -32,11 +33,11 @@ record Notice(
     private static final int TEXT_MAX = 1024;
 
     /** What has happened to a notice; {@code before} is what the receiver has been told, null for nothing. */
-    record Event(String type, Notice notice, @Nullable Notice before, boolean isEnd) {
-        /** The same for each retry. */
-        String id() {
-            return digest(type + " " + notice.id() + " " + notice.severity + " " + notice.since);
-        }
+    record Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, String id) {
+        Event(String type, Notice notice, @Nullable Notice before, boolean isEnd) { this(type, notice, before, isEnd, UUID.randomUUID().toString()); }
+
+        /** As a retry of an earlier one. */
+        Event withId(String earlier) { return new Event(type, notice, before, isEnd, earlier); }
     }
 
     static Notice of(Alarm alarm, String advice) {

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.route;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.store.Codec;
@@ -28,8 +29,11 @@ final class Outbox {
     private final RecordStore store;
     private final Table<Notice> table;
     private final Map<String, Notice> sent = new HashMap<>();
-    /** By the ids of events. */
-    private final Map<String, Instant> waitingSince = new HashMap<>();
+    /** By what has happened to which notice. */
+    private Map<String, Waiting> waiting = new HashMap<>();
+
+/** An event keeps its id until it is delivered. */
+private record Waiting(Notice.Event event, Instant since) {}
 
     Outbox(RecordStore store, Route route) {
         this.store = store;
@@ -66,19 +70,21 @@ final class Outbox {
                 events.add(new Notice.Event("alarm.changed", present, told, false));
             }
         });
-        Map<Notice.Event, Instant> since = new LinkedHashMap<>();
-        events.forEach(event -> since.put(event, waitingSince.getOrDefault(key(event), time)));
-        waitingSince.clear();
-        since.forEach((event, first) -> waitingSince.put(key(event), first));
-        return since.entrySet().stream()
-                .filter(one -> Duration.between(one.getValue(), time).abs().compareTo(collectFor) >= 0)
-                .sorted(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
+        Map<String, Waiting> next = new LinkedHashMap<>();
+        for (Notice.Event event : events) {
+            Waiting earlier = waiting.get(key(event));
+            next.put(key(event), earlier == null ? new Waiting(event, time) : new Waiting(event.withId(earlier.event().id()), earlier.since()));
+        }
+        waiting = next;
+        return next.values().stream()
+                .filter(one -> Duration.between(one.since(), time).abs().compareTo(collectFor) >= 0)
+                .sorted(Comparator.comparing(Waiting::since))
+                .map(Waiting::event)
                 .toList();
     }
 
     private static String key(Notice.Event event) {
-        return event.type() + event.notice().id();
+        return event.type() + event.notice().id() + event.notice().severity();
     }
 
     /** All that has been told and lasts, with the text of now. */
@@ -93,11 +99,12 @@ final class Outbox {
 
     /** If they are not delivered, they go last next time, so that an event that the receiver refuses holds up no other. */
     void postpone(List<Notice.Event> events, Instant due) {
-        events.forEach(event -> waitingSince.computeIfPresent(key(event), (_, _) -> due));
+        events.forEach(event -> waiting.computeIfPresent(key(event), (_, _) -> new Waiting(event, due)));
     }
 
     /** If this cannot be stored, this leader does not send them again, but the next one does. */
     void delivered(List<Notice.Event> events) {
+events.forEach(event -> waiting.remove(key(event)));
         events.forEach(event -> sent.compute(event.notice().id(), (_, _) -> event.isEnd() ? null : event.notice()));
         for (List<Notice.Event> some : Lists.partition(events, WRITTEN_AT_ONCE)) {
             List<RecordChange> changes = some.stream()

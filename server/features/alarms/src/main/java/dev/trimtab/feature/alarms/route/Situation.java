@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.route;
 
+import com.google.common.collect.Iterables;
 import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
@@ -26,23 +27,31 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
                 alarm -> Notice.of(alarm, advice.apply(alarm.id().type()));
         Resource itself = route.resource();
         var now = new Situation(new ArrayList<>(), new HashMap<>(), new HashMap<>());
-        List<Alarm> severe = new ArrayList<>();
+        List<Alarm> about = new ArrayList<>();
         for (Alarm alarm : alarms.stream().filter(Alarm::isRaised).toList()) {
-            boolean isOwn = alarm.id().resource().equals(itself);
-            boolean isAbout = isOwn || route.isAbout(alarm.id().target().value());
-            Notice one = notice.apply(alarm);
-            if (isAbout && alarm.needsSomebody()) {
-                now.lasting.put(one.id(), one);
+            if (alarm.id().resource().equals(itself) || route.isAbout(alarm.id().target().value())) {
+                about.add(alarm);
             } else {
-                now.ends.put(one.id(), alarm.isClosed() ? "closed" : isAbout ? "shelved" : "withdrawn");
+                now.ends.put(notice.apply(alarm).id(), "withdrawn");
             }
-            if (isOwn || (isAbout && !route.minSeverity().isAbove(alarm.severity()))) {
-                severe.add(alarm);
+        }
+        List<Alarm> severe = new ArrayList<>();
+        for (AlarmGroup group : AlarmGroup.of(about)) {
+            for (Alarm alarm : Iterables.concat(List.of(group.top()), group.beneath())) {
+                Notice one = notice.apply(alarm);
+                Alarm deciding = alarm.needsSomebody() ? group.top() : alarm;
+                if (!deciding.needsSomebody()) {
+                    now.ends.put(one.id(), deciding.isClosed() ? "closed" : "shelved");
+                    continue;
+                }
+                now.lasting.put(one.id(), one);
+                if (alarm.id().resource().equals(itself) || !route.minSeverity().isAbove(alarm.severity())) {
+                    severe.add(alarm);
+                }
             }
         }
         AlarmGroup.of(severe).stream()
                 .map(AlarmGroup::top)
-                .filter(Alarm::needsSomebody)
                 .map(notice)
                 .forEach(now.news::add);
         for (Approval approval : approvals) {

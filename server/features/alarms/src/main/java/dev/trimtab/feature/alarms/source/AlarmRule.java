@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.model.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.alarm.Severity;
 import dev.trimtab.core.read.Comparison;
@@ -39,12 +40,21 @@ public record AlarmRule(
                 json.path("text").asText(),
                 json.path("model").asText(),
                 json.path("target").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-                LeafPattern.parse(json.path("path").asText()),
+                leaves(json.path("path").asText()),
                 raises,
                 new Comparison(raises.kind(), json.path("clear-at").asText(raises.operand())),
                 Duration.ofSeconds(json.path("duration").asLong()),
                 Severity.of(json.path("severity").asText()),
                 json.path("if-missing").asText().equals("keep"));
+    }
+
+    /** A text that is no path, such as one with a key twice, names no leaf. */
+    private static LeafPattern leaves(String text) {
+        try {
+            return LeafPattern.parse(text);
+        } catch (IllegalArgumentException _) {
+            return new LeafPattern(Path.ROOT);
+        }
     }
 
     public boolean isFor(TargetId target, ModelId id) {

@@ -1,0 +1,62 @@
+package dev.trimtab.feature.alarms.route;
+
+import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.core.alarm.AlarmId;
+import java.util.ArrayList;
+import dev.trimtab.core.store.ConfigStore;
+import java.time.Duration;
+import java.time.Instant;
+import dev.trimtab.api.rest.http.Json;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.core.alarm.Resource;
+import java.util.Set;
+import dev.trimtab.core.alarm.Severity;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class OutboxTest {
+    private static final Instant NOW = Instant.parse("2026-12-27T10:00:00Z");
+    private static final Route ROUTE = new Route("noc", Set.of(), Severity.MINOR, true, Duration.ZERO, "webhook", Json.object());
+    private static final Alarm SITE = alarm("site-lost", null);
+    private static final Alarm USER_PLANE = alarm("user-plane-down", null);
+
+    private final Outbox outbox = new Outbox(ConfigStore.inMemory(), ROUTE);
+    private final List<String> ids = new ArrayList<>();
+
+    private static Alarm alarm(String type, @Nullable AlarmId parent) {
+        return new Alarm(new AlarmId(Resource.parse("acme:/"), type, ""), Severity.MAJOR, "", "", NOW, NOW, NOW, null, List.of(), null, parent);
+    }
+
+    private List<Notice.Event> due(Alarm... alarms) {
+        return outbox.due(Situation.of(ROUTE, List.of(alarms), List.of(), _ -> ""), NOW, Duration.ZERO);
+    }
+
+    private List<String> deliver(Alarm... alarms) {
+        List<Notice.Event> events = due(alarms);
+        outbox.delivered(events);
+        events.forEach(event -> ids.add(event.id()));
+        return events.stream().map(event -> event.type() + " " + event.notice().type()).toList();
+    }
+
+    @Test
+    void onlyARetryHasTheIdOfAnEarlierEvent() {
+        String first = due(SITE).getFirst().id();
+        for (int i = 0; i < 2; i++) {
+            assertThat(deliver(SITE)).containsExactly("alarm.raised site-lost");
+            assertThat(deliver(SITE.withOperatorState("closed", "admin", "", NOW))).containsExactly("alarm.closed site-lost");
+        }
+
+        assertThat(ids).startsWith(first).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void whatHasComeBeneathAnAlarmLastsUntilThatIsClosed() {
+        Alarm beneath = alarm("user-plane-down", SITE.id());
+        assertThat(deliver(USER_PLANE)).containsExactly("alarm.raised user-plane-down");
+        assertThat(deliver(SITE, beneath, alarm("probe-silent", SITE.id()))).containsExactly("alarm.raised site-lost");
+
+        assertThat(deliver(SITE.withOperatorState("closed", "admin", "", NOW), beneath))
+                .containsExactlyInAnyOrder("alarm.closed site-lost", "alarm.closed user-plane-down");
+    }
+}
