@@ -28,12 +28,15 @@ const leaf = { type: 'string', 'x-yang-kind': 'leaf' };
 const OUTPUT = { properties: { state: leaf, step: { 'x-yang-kind': 'list', items: { properties: { text: leaf } } } } };
 let portal;
 
-before(async () => {
-  portal = await Portal.start();
-  await portal.request('PUT', '/api/v1/models/plant/1.0.0', { source: [{ 'file-name': 'plant.yang', text: YANG, implemented: true }] });
-  await portal.request('POST', '/api/v1/targets', { name: 'works', model: 'plant', version: '1.0.0' });
-  await portal.request('PUT', `/api/v1/targets/works/data?path=${PUMP}`, { valve: ['inlet'] });
-}, { timeout: 180_000 });
+before(
+  async () => {
+    portal = await Portal.start();
+    await portal.request('PUT', '/api/v1/models/plant/1.0.0', { source: [{ 'file-name': 'plant.yang', text: YANG, implemented: true }] });
+    await portal.request('POST', '/api/v1/targets', { name: 'works', model: 'plant', version: '1.0.0' });
+    await portal.request('PUT', `/api/v1/targets/works/data?path=${PUMP}`, { valve: ['inlet'] });
+  },
+  { timeout: 180_000 },
+);
 after(async () => {
   await portal.request('DELETE', '/api/v1/targets/works');
   await portal.request('DELETE', '/api/v1/models/plant/1.0.0');
@@ -51,7 +54,10 @@ describe('an action', () => {
       const { speed } = route.request().postDataJSON();
       calls.push(route.request().postDataJSON());
       if (speed < 50) return route.fulfill({ json: { state: '<b>running</b>', step: [{ text: 'opened' }, { text: 'primed' }] } });
-      return route.fulfill({ status: 422, json: { type: 'x/invalid', violations: [{ path: `${PUMP}/start/speed`, rule: 'must', message: 'Too fast.' }] } });
+      return route.fulfill({
+        status: 422,
+        json: { type: 'x/invalid', violations: [{ path: `${PUMP}/start/speed`, rule: 'must', message: 'Too fast.' }] },
+      });
     });
     await page.goto(`${portal.url}/portal/targets/works?path=${PUMP}`);
     const buttons = page.getByRole('group', { name: 'Actions' }).getByRole('button');
@@ -75,7 +81,10 @@ describe('an action', () => {
     await dialog.getByText('<b>running</b>').waitFor();
     await dialog.getByText('primed').waitFor();
     await look(portal, page, 'the output of an action');
-    assert.deepEqual(calls, [{ speed: 90, valve: 'inlet' }, { speed: 20, valve: 'inlet' }]);
+    assert.deepEqual(calls, [
+      { speed: 90, valve: 'inlet' },
+      { speed: 20, valve: 'inlet' },
+    ]);
     await dialog.getByRole('button', { name: 'Close' }).click();
   });
 

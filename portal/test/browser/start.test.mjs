@@ -14,25 +14,58 @@ afterEach(() => portal.leave());
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name, exact: true }).waitFor();
 const alarm = (type, severity, path, text, more) => ({
-  resource: `acme:${path}`, target: 'acme', type, qualifier: '', severity, text, advice: 'Check the site and its network.', link: `/targets/acme?path=${path}`,
-  raised: NOW, changed: NOW, operatorState: 'none', path: `/alarm[id=${type}]`, mayCall: true, beneath: [], beneathTotal: 0, ...more,
+  resource: `acme:${path}`,
+  target: 'acme',
+  type,
+  qualifier: '',
+  severity,
+  text,
+  advice: 'Check the site and its network.',
+  link: `/targets/acme?path=${path}`,
+  raised: NOW,
+  changed: NOW,
+  operatorState: 'none',
+  path: `/alarm[id=${type}]`,
+  mayCall: true,
+  beneath: [],
+  beneathTotal: 0,
+  ...more,
 });
 
 /** The first page of a server that gives these answers. */
 async function first(answers) {
   const page = await portal.signedIn('targets');
-  const all = { alarms: EMPTY, 'change-requests': { changeRequests: [] }, 'pending-commits': { commits: [] }, 'workflow-instances': { instances: [] }, ...answers };
-  for (const [name, json] of Object.entries(all)) await page.route(({ pathname }) => pathname === `/api/v1/${name}`, route => route.fulfill({ json }));
+  const all = {
+    alarms: EMPTY,
+    'change-requests': { changeRequests: [] },
+    'pending-commits': { commits: [] },
+    'workflow-instances': { instances: [] },
+    ...answers,
+  };
+  for (const [name, json] of Object.entries(all))
+    await page.route(
+      ({ pathname }) => pathname === `/api/v1/${name}`,
+      route => route.fulfill({ json }),
+    );
   await page.getByRole('link', { name: 'Trimtab, start' }).click();
   return page;
 }
 
 describe('the first page', () => {
   it('has the alarms, what waits for the reader, and the rollouts under way', async () => {
-    const beneath = [alarm('device-disconnected', 'minor', '/site[site-id=berlin]/device[device-id=camera-1]', 'The device is not connected.')];
+    const beneath = [
+      alarm('device-disconnected', 'minor', '/site[site-id=berlin]/device[device-id=camera-1]', 'The device is not connected.'),
+    ];
     const alarms = [
-      alarm('site-probe', 'critical', '/site[site-id=berlin]', 'The probe of the site has been silent for 5 minutes.', { beneath, beneathTotal: 12 }),
-      alarm('pool-nearly-full', 'warning', '/site[site-id=lyon]', '<img src=x> has 3 addresses left.', { operatorState: 'ack', operator: 'olga', note: 'ordered <b>more</b>' }),
+      alarm('site-probe', 'critical', '/site[site-id=berlin]', 'The probe of the site has been silent for 5 minutes.', {
+        beneath,
+        beneathTotal: 12,
+      }),
+      alarm('pool-nearly-full', 'warning', '/site[site-id=lyon]', '<img src=x> has 3 addresses left.', {
+        operatorState: 'ack',
+        operator: 'olga',
+        note: 'ordered <b>more</b>',
+      }),
       alarm('dial-without-data', 'minor', '/site[site-id=lyon]', 'No data.', { operatorState: 'closed', operator: 'olga' }),
     ];
     const request = { status: 'waiting', mayDecide: true, targets: ['acme'], created: NOW };
@@ -45,7 +78,19 @@ describe('the first page', () => {
           { ...request, id: 'c', author: 'olga', comment: 'For others', mayDecide: false },
         ],
       },
-      rollouts: { rollouts: ['running', 'completed'].map(status => ({ id: status, target: 'edge', deployment: 'core', version: '1.2.0', status, by: 'olga', started: NOW, wave: 1, waveCount: 3 })) },
+      rollouts: {
+        rollouts: ['running', 'completed'].map(status => ({
+          id: status,
+          target: 'edge',
+          deployment: 'core',
+          version: '1.2.0',
+          status,
+          by: 'olga',
+          started: NOW,
+          wave: 1,
+          waveCount: 3,
+        })),
+      },
     });
 
     await heading(page, '2 alarms, and 2 things wait for you');
@@ -53,7 +98,10 @@ describe('the first page', () => {
     await page.getByText('12 alarms beneath it').click();
     await page.getByText('acme / Site berlin / Device camera-1').waitFor();
     await page.getByText('wave 1 of 3').waitFor();
-    assert.deepEqual(await page.getByRole('list', { name: 'Waiting for you' }).getByRole('heading').allInnerTexts(), ['More bandwidth for video', 'Proposal of balancer']);
+    assert.deepEqual(await page.getByRole('list', { name: 'Waiting for you' }).getByRole('heading').allInnerTexts(), [
+      'More bandwidth for video',
+      'Proposal of balancer',
+    ]);
     assert.deepEqual(await page.locator('nav .need').allTextContents(), ['4 to look at', '1 for you', '1 for you']);
     await look(portal, page, 'the first page');
     await page.getByRole('link', { name: 'Site probe' }).click();

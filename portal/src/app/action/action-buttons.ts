@@ -18,11 +18,15 @@ import { openAction } from './open';
     @if (actions.hasValue() && actions.value().length) {
       <div class="row" role="group" aria-label="Actions">
         @for (one of actions.value(); track one.action.path) {
-          <button type="button" class="button" [title]="brief(one.action.input.description)" (click)="open(one.action)">{{ one.title }}</button>
+          <button type="button" class="button" [title]="brief(one.action.input.description)" (click)="open(one.action)">
+            {{ one.title }}
+          </button>
         }
       </div>
     }
-    @if (actions.error() ?? attempt.failure(); as error) { <tt-problem [error]="error" /> }
+    @if (actions.error() ?? attempt.failure(); as error) {
+      <tt-problem [error]="error" />
+    }
   `,
   styles: '.row, tt-problem { margin-top: 12px; } .button { white-space: normal; }',
 })
@@ -43,7 +47,10 @@ export class ActionButtons {
     loader: async ({ params: { target, path, keys }, abortSignal }) => {
       const ofPlace = async (key: string) => {
         const actions = await this.api.callable(target, key ? descend(path, key) : path, abortSignal).catch(noneIfAbsent);
-        return actions.map(action => ({ action, title: (key ? `${label(key.split('/').at(-1)!)}: ` : '') + label(withoutModule(action.name)) }));
+        return actions.map(action => ({
+          action,
+          title: (key ? `${label(key.split('/').at(-1)!)}: ` : '') + label(withoutModule(action.name)),
+        }));
       };
       return (await Promise.all(keys.map(ofPlace))).flat();
     },

@@ -23,7 +23,9 @@ interface Call {
 
 export async function showDialog(injector: Injector, data: Call): Promise<boolean> {
   const look = { width: '680px', maxWidth: 'calc(100vw - 16px)', ariaLabel: label(withoutModule(data.action.name)) };
-  const dialog = injector.get(MatDialog).open<ActionDialog, Call, boolean>(ActionDialog, { data, ...look, disableClose: true, delayFocusTrap: false });
+  const dialog = injector
+    .get(MatDialog)
+    .open<ActionDialog, Call, boolean>(ActionDialog, { data, ...look, disableClose: true, delayFocusTrap: false });
   return !!(await firstValueFrom(dialog.afterClosed()));
 }
 
@@ -40,8 +42,18 @@ export async function showDialog(injector: Injector, data: Call): Promise<boolea
       <div class="row form-actions"><button #close type="button" class="button main" (click)="dialog.close(true)">Close</button></div>
     } @else {
       <p class="soft">{{ action.input.description }} It takes effect at once.</p>
-      @if (attempt.failure(); as error) { <tt-problem [error]="error" /> }
-      <tt-node-form [document]="document" [target]="action.target" [path]="path" [action]="title" [save]="save" [asJson]="hasLists" (cancelled)="dialog.close()" />
+      @if (attempt.failure(); as error) {
+        <tt-problem [error]="error" />
+      }
+      <tt-node-form
+        [document]="document"
+        [target]="action.target"
+        [path]="path"
+        [action]="title"
+        [save]="save"
+        [asJson]="hasLists"
+        (cancelled)="dialog.close()"
+      />
     }
   `,
   host: { class: 'dialog', '(keydown.escape)': 'escape()' },
@@ -84,6 +96,7 @@ export class ActionDialog {
 function ofCall(error: unknown): never {
   const { status, type, title, message, violations } = Problem.from(error);
   if (type === 'invalid') throw new Problem(status, { title: 'The input does not fit the model', violations });
-  if (type === 'unreachable') throw new Problem(status, { title, detail: 'The action may have been carried out. Check that before you try again.' });
+  if (type === 'unreachable')
+    throw new Problem(status, { title, detail: 'The action may have been carried out. Check that before you try again.' });
   throw type === 'outcome-unknown' ? new Problem(status, { title, detail: message }) : error;
 }

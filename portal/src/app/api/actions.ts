@@ -22,11 +22,18 @@ export class Actions {
   /** Those of a node that this person may call, and that something implements. */
   async callable(target: string, node: Path, signal?: AbortSignal): Promise<NodeAction[]> {
     const { actions } = await this.http.get(url('/api/v1/targets/{target}/actions', { target }), { path: formatPath(node) }, signal);
-    return actions.filter(one => one['may-call'] && one.implemented).map(({ name, path, input, output }) => ({ target, name, path, input: input as Schema, output: output as Schema }));
+    return actions
+      .filter(one => one['may-call'] && one.implemented)
+      .map(({ name, path, input, output }) => ({ target, name, path, input: input as Schema, output: output as Schema }));
   }
 
   /** Answers with the output. */
   async call(target: string, path: string, input: object): Promise<Record<string, unknown>> {
-    return (await this.http.send<Record<string, unknown>>('POST', url('/api/v1/targets/{target}/actions', { target }), { query: { path }, body: input })).body;
+    return (
+      await this.http.send<Record<string, unknown>>('POST', url('/api/v1/targets/{target}/actions', { target }), {
+        query: { path },
+        body: input,
+      })
+    ).body;
   }
 }

@@ -31,8 +31,16 @@ export class Attention {
   /** Other pages need only the counts, and not as soon. */
   private isShown = false;
 
-  readonly alarms = new Poll(signal => this.list(false, signal), () => (this.isShown ? 2000 : 5000), PATIENCE);
-  readonly waiting = new Poll(signal => this.waitingFor(signal), () => (this.isShown ? 4000 : 10_000), PATIENCE);
+  readonly alarms = new Poll(
+    signal => this.list(false, signal),
+    () => (this.isShown ? 2000 : 5000),
+    PATIENCE,
+  );
+  readonly waiting = new Poll(
+    signal => this.waitingFor(signal),
+    () => (this.isShown ? 4000 : 10_000),
+    PATIENCE,
+  );
   readonly waitingCount = computed(() => this.waiting.value() && Object.values(this.waiting.value()!).flat().length);
 
   /** To be called while the page that shows all of it is constructed. What was read for the menu is too old for that. */
@@ -60,7 +68,9 @@ export class Attention {
       this.get<{ commits: PendingCommit[] }>(url('/api/v1/pending-commits'), signal),
       this.get<{ instances: Instance[] }>(url('/api/v1/workflow-instances'), signal, { status: 'running', limit: RUNNING_MAX }),
     ]);
-    const mine = changeRequests.filter(one => (one.status === 'waiting' && one.mayDecide) || (one.status === 'approved' && one.author === name && one.changeSet));
+    const mine = changeRequests.filter(
+      one => (one.status === 'waiting' && one.mayDecide) || (one.status === 'approved' && one.author === name && one.changeSet),
+    );
     return {
       approvals: mine.filter(one => one.committer !== 'reviewer'),
       proposals: mine.filter(one => one.committer === 'reviewer'),

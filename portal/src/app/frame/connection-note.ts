@@ -11,16 +11,41 @@ import { Ago } from '../ui/ago';
     @if (connection.state() !== 'connected') {
       <p role="alert">
         <b>{{ connection.state() === 'lost' ? 'No connection to the server.' : 'Your session has ended.' }}</b>
-        This page may be out of date@if (connection.heard(); as time) {<span>: the last answer is from <tt-ago [time]="time" isExact /></span>}.
-        @if (connection.state() === 'lost') { The portal keeps trying. } @else { <button type="button" class="link" (click)="signIn()">Sign in again</button> }
+        This page may be out of date
+        @if (connection.heard(); as time) {
+          <span>: the last answer is from <tt-ago [time]="time" isExact /></span>
+        }
+        .
+        @if (connection.state() === 'lost') {
+          The portal keeps trying.
+        } @else {
+          <button type="button" class="link" (click)="signIn()">Sign in again</button>
+        }
       </p>
     }
   `,
   styles: `
-    :host { position: sticky; z-index: 12; top: 62px; display: block; }
-    p { margin-bottom: 16px; padding: 10px 14px; border: 1px solid var(--bad); border-radius: var(--radius); background: var(--bad-soft); box-shadow: var(--shadow-high); }
-    b { color: var(--bad); }
-    .link { color: inherit; text-decoration: underline; }
+    :host {
+      position: sticky;
+      z-index: 12;
+      top: 62px;
+      display: block;
+    }
+    p {
+      margin-bottom: 16px;
+      padding: 10px 14px;
+      border: 1px solid var(--bad);
+      border-radius: var(--radius);
+      background: var(--bad-soft);
+      box-shadow: var(--shadow-high);
+    }
+    b {
+      color: var(--bad);
+    }
+    .link {
+      color: inherit;
+      text-decoration: underline;
+    }
   `,
 })
 export class ConnectionNote {

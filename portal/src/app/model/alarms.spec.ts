@@ -35,7 +35,10 @@ it('names the resource of an alarm as people do', () => {
 
 it('finds the actions of an entry and of its containers, but not those of its lists', () => {
   const acts = { 'x-yang-actions': ['go'] };
-  const properties = { door: { 'x-yang-kind': 'container', properties: { lock: { 'x-yang-kind': 'container', ...acts } } }, rooms: { 'x-yang-kind': 'list', items: acts } } as const;
+  const properties = {
+    door: { 'x-yang-kind': 'container', properties: { lock: { 'x-yang-kind': 'container', ...acts } } },
+    rooms: { 'x-yang-kind': 'list', items: acts },
+  } as const;
 
   assert.deepEqual(placesOfActions({ items: { ...acts, properties } }), ['', 'door/lock']);
 });

@@ -22,7 +22,12 @@ const PACE = 5000;
             <div class="row">
               <a [routerLink]="['/targets', one.target, 'rollouts', one.id]">{{ one.deployment }} to {{ one.version }}</a>
               <tt-pill [tone]="words[one.status].tone">{{ words[one.status].text }}</tt-pill>
-              <span class="soft grow">{{ one.target }}@if (one.wave) {<span>, wave {{ one.wave }} of {{ one.waveCount }}</span>}</span>
+              <span class="soft grow"
+                >{{ one.target }}
+                @if (one.wave) {
+                  <span>, wave {{ one.wave }} of {{ one.waveCount }}</span>
+                }
+              </span>
               <span class="soft small">{{ one.by }}, <tt-ago [time]="one.started" /></span>
             </div>
             <p class="soft">{{ one.message || (one.waiting ? 'Waiting for ' + one.waiting.for : '') }}</p>

@@ -13,14 +13,36 @@ import { AlarmRow } from './alarm-row';
   imports: [AlarmRow, ProblemNote, RouterLink],
   templateUrl: './alarm-section.html',
   styles: `
-    :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 10px; margin-top: 12px; }
-    ul.card { padding-block: 0; }
-    ul.card > li { padding-block: 12px; }
-    ul.card > li + li { border-top: 1px solid var(--line); }
-    .unchecked { border-color: var(--waiting); background: var(--waiting-soft); overflow-wrap: anywhere; }
-    summary { color: var(--soft); cursor: pointer; }
-    details > ul { margin-top: 10px; }
-    a { text-decoration: underline; }
+    :host {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 10px;
+      margin-top: 12px;
+    }
+    ul.card {
+      padding-block: 0;
+    }
+    ul.card > li {
+      padding-block: 12px;
+    }
+    ul.card > li + li {
+      border-top: 1px solid var(--line);
+    }
+    .unchecked {
+      border-color: var(--waiting);
+      background: var(--waiting-soft);
+      overflow-wrap: anywhere;
+    }
+    summary {
+      color: var(--soft);
+      cursor: pointer;
+    }
+    details > ul {
+      margin-top: 10px;
+    }
+    a {
+      text-decoration: underline;
+    }
   `,
 })
 export class AlarmSection {

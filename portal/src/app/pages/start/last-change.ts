@@ -14,8 +14,14 @@ import { renewal } from '../../ui/renewal';
   template: `
     @if (last(); as change) {
       <p class="soft">
-        Last changed by {{ change.principal }}, <tt-ago [time]="change.time" />@if (change.comment) {: &ldquo;{{ change.comment }}&rdquo;}.
-        @if (mayUndo()) { <a [routerLink]="['/history', change.transaction]" [queryParams]="{ undo: true }">Undo the last change</a> }
+        Last changed by {{ change.principal }}, <tt-ago [time]="change.time" />
+        @if (change.comment) {
+          : &ldquo;{{ change.comment }}&rdquo;
+        }
+        .
+        @if (mayUndo()) {
+          <a [routerLink]="['/history', change.transaction]" [queryParams]="{ undo: true }">Undo the last change</a>
+        }
       </p>
     }
   `,

@@ -36,8 +36,15 @@ interface Item {
           <li>
             <div class="row">
               <tt-pill tone="waiting">{{ item.state }}</tt-pill>
-              <h3><a [routerLink]="item.link">{{ item.title }}</a></h3>
-              <p class="soft">{{ item.about }}@if (item.time) {<span>, <tt-ago [time]="item.time" /></span>}</p>
+              <h3>
+                <a [routerLink]="item.link">{{ item.title }}</a>
+              </h3>
+              <p class="soft">
+                {{ item.about }}
+                @if (item.time) {
+                  <span>, <tt-ago [time]="item.time" /></span>
+                }
+              </p>
             </div>
             <a class="button" [routerLink]="item.link">{{ item.button }}</a>
           </li>
@@ -46,12 +53,32 @@ interface Item {
     }
   `,
   styles: `
-    h2, p.card { margin: 22px 0 10px; }
-    ul.card { padding-block: 0; }
-    li { display: flex; align-items: center; justify-content: space-between; gap: 12px; padding-block: 12px; overflow-wrap: anywhere; }
-    li + li { border-top: 1px solid var(--line); }
-    .row { gap: 2px 10px; }
-    h3 { margin: 0; font-size: 15px; font-weight: 600; }
+    h2,
+    p.card {
+      margin: 22px 0 10px;
+    }
+    ul.card {
+      padding-block: 0;
+    }
+    li {
+      display: flex;
+      align-items: center;
+      justify-content: space-between;
+      gap: 12px;
+      padding-block: 12px;
+      overflow-wrap: anywhere;
+    }
+    li + li {
+      border-top: 1px solid var(--line);
+    }
+    .row {
+      gap: 2px 10px;
+    }
+    h3 {
+      margin: 0;
+      font-size: 15px;
+      font-weight: 600;
+    }
   `,
 })
 export class WaitingSection {
@@ -64,14 +91,26 @@ export class WaitingSection {
 
   protected readonly items = computed(() => {
     const { approvals = [], proposals = [], questions = [] } = this.attention.waiting.value() ?? {};
-    return [...approvals.map(ofApproval), ...proposals.map(ofProposal), ...questions.map(ofQuestion), ...(this.withChanges() && this.basket.count() ? [this.unfinished()] : [])];
+    return [
+      ...approvals.map(ofApproval),
+      ...proposals.map(ofProposal),
+      ...questions.map(ofQuestion),
+      ...(this.withChanges() && this.basket.count() ? [this.unfinished()] : []),
+    ];
   });
 
   private unfinished(): Item {
     const count = this.review()?.edits.length; // as their page counts them
     const targets = [...new Set(this.basket.changes().map(({ target }) => nameOf(target)))].join(', ');
     const title = count === 1 ? 'Your change' : count ? `Your ${count} changes` : 'Your changes';
-    return { key: 'changes', title, state: 'not committed', about: `In ${targets}. Nobody else sees them yet.`, button: 'Review', link: ['/changes'] };
+    return {
+      key: 'changes',
+      title,
+      state: 'not committed',
+      about: `In ${targets}. Nobody else sees them yet.`,
+      button: 'Review',
+      link: ['/changes'],
+    };
   }
 }
 
@@ -82,10 +121,23 @@ function ofApproval({ id, comment, status, author, targets, created }: Approval)
 }
 
 function ofProposal(proposal: Approval): Item {
-  return { ...ofApproval(proposal), title: proposal.comment || `Proposal of ${proposal.author}`, state: 'proposed', link: ['/loops', proposal.author] };
+  return {
+    ...ofApproval(proposal),
+    title: proposal.comment || `Proposal of ${proposal.author}`,
+    state: 'proposed',
+    link: ['/loops', proposal.author],
+  };
 }
 
 function ofQuestion({ id, workflow, key, waiting, by, started }: Instance): Item {
   const name = key ? `${label(workflow)}, ${key}` : label(workflow);
-  return { key: `workflow ${id}`, title: waiting?.question || name, state: 'needs your answer', about: `${name}. Started by ${by}`, time: started, button: 'Answer', link: ['/workflows', id] };
+  return {
+    key: `workflow ${id}`,
+    title: waiting?.question || name,
+    state: 'needs your answer',
+    about: `${name}. Started by ${by}`,
+    time: started,
+    button: 'Answer',
+    link: ['/workflows', id],
+  };
 }
