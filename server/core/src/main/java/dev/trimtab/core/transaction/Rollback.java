@@ -198,20 +198,20 @@ final class Rollback {
         return new Value.Json(text.getBytes(StandardCharsets.UTF_8), true);
     }
 
-    /** A value that has only been made canonical since is still the same. */
+    /** A value that has only been made canonical since is still the same, and so is an unordered list in another order. */
     private static boolean isStillAsLeft(Edit edit, TargetSnapshot present) {
         Instance at = PathResolver.resolve(present.model(), present.canonical(edit.path()));
-        String now = present.read(at.id())
-                .map(node -> JsonWriter.text(at.schema(), node))
-                .orElse(null);
-        if (!(edit instanceof Edit.Put put)) {
-            return now == null;
+        NormalizedNode now = present.read(at.id()).orElse(null);
+        if (!(edit instanceof Edit.Put put) || now == null) {
+            return now == null && edit instanceof Edit.Delete;
         }
-        if (put.json().equals(now) || now == null || !at.schema().hasCanonicalForms()) {
-            return put.json().equals(now);
+        if (put.json().equals(JsonWriter.text(at.schema(), now))) {
+            return true;
         }
         NormalizedNode left = TreeEdits.decode(present.model(), at, put.json());
-        return JsonWriter.text(at.schema(), CanonicalValues.of(at, left, present.root()))
-                .equals(now);
+        return TreeEdits.edits(at, left, now).isEmpty()
+                || (at.schema().hasCanonicalForms()
+                        && TreeEdits.edits(at, CanonicalValues.of(at, left, present.root()), now)
+                                .isEmpty());
     }
 }

@@ -50,7 +50,7 @@ public record PoolUse(Path path, IpPrefix prefix, BigInteger taken) {
         IpPrefix value = IpPrefix.parse(leaf.text());
         for (XNode source : containment.sources(leaf)) {
             IpPrefix pool = IpPrefix.parse(source.text());
-            if (value != null && pool != null && pool.contains(value)) {
+            if (value != null && pool != null && pool.contains(value) && !pool.equals(value)) {
                 taken.computeIfAbsent(source, _ -> unusable(leaf, containment, pool))
                         .add(range(value));
             }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A site's DHCP reservations and network boot, for dnsmasq. The model's types keep commas and quotes out of every value. */
 final class Dhcp {
@@ -122,11 +123,20 @@ final class Dhcp {
                     .map(zone -> host.name() + "." + zone)
                     .orElse(host.fullName());
             String ip = Site.Family.IPV6.has(address.ip()) ? "[" + address.ip() + "]" : tag + address.ip();
-            each.mac()
+            macs(host, each)
                     .filter(_ -> isServed(address.prefix()))
                     .ifPresent(mac -> lines.add("dhcp-host=" + mac + "," + ip + (each.isBmc() ? "" : "," + name)));
         }
         return lines;
+    }
+
+    /** A bond asks with the address of one of its ports, and a machine boots from any of them. dnsmasq takes several for one host. */
+    private static Optional<String> macs(Host host, Interface each) {
+        Stream<Interface> ports = host.interfaces().stream()
+                .filter(port -> port.node().optionalText("bond").equals(Optional.of(each.name())));
+        return Stream.concat(Stream.of(each), ports)
+                .flatMap(one -> one.mac().stream())
+                .reduce((some, more) -> some + "," + more);
     }
 
     private static List<String> boot(Site site, ConfigNode type, String tag) {

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 
 /** The network settings of each host that runs Linux. */
 final class Netplan {
-    private static final Set<String> APPLIANCES =
-            Set.of("management-switch", "leaf-switch", "spine-switch", "base-station");
+    /** Roles of NetBox are imported as they are called there. */
+    private static final Pattern APPLIANCES = Pattern.compile("(.*-)?(switch|base-station|patch-panel|pdu)");
+
     private static final Pattern LINUX_NAME = Pattern.compile("(?!renderer$)[^/:]{1,15}");
     private static final String BOND = "lag";
 
@@ -42,7 +43,7 @@ final class Netplan {
 
     static void write(Site site, Output output) throws UntranslatableException {
         for (Host host : site.hosts()) {
-            if (!APPLIANCES.contains(host.role())) {
+            if (!APPLIANCES.matcher(host.role()).matches()) {
                 new Netplan(site, host).write(output);
             }
         }

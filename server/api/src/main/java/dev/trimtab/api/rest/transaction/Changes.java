@@ -237,7 +237,8 @@ public final class Changes {
 
     private List<TargetResult> await(Context ctx, CommitResult result, Duration wait, WriteOptions options) {
         ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
-        BackendService.Awaited awaited = services.backendService().await(result, wait, null);
+        BackendService.Awaited awaited = services.backendService()
+                .await(result, options.undoIfRefused() ? Duration.ZERO : wait, null); // undoneIfRefused has waited
         awaited.refusal().ifPresent(refused -> {
             ArrayNode targets = targets(result, options, Optional.of(awaited.results()));
             throw new ProblemException(Problems.of(refused).with("targets", targets));

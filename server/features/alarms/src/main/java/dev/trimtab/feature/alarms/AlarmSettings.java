@@ -27,7 +27,9 @@ record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings
                 new Routes.Settings(
                         byName(json.path("route"), Route::parse),
                         json.path("host").valueStream().map(JsonNode::asText).toList(),
-                        json.has("portal-url") ? json.path("portal-url").asText().replaceFirst("(/portal)?/*$", "") + "/portal" : ""));
+                        json.has("portal-url")
+                                ? json.path("portal-url").asText().replaceFirst("(/portal)?/*$", "") + "/portal"
+                                : ""));
     }
 
     private static <T> List<T> byName(JsonNode list, Function<JsonNode, T> parser) {

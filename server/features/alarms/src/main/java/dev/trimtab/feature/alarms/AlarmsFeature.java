@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.feature.alarms.list.AlarmGroup;
 import com.google.common.base.Suppliers;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
@@ -15,6 +14,7 @@ import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.feature.alarms.list.AlarmGroup;
 import dev.trimtab.feature.alarms.list.AlarmList;
 import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.feature.alarms.list.Sources;
@@ -74,7 +74,7 @@ public final class AlarmsFeature implements Feature {
                 new NodeAlarms(platform.cluster(), platform.clock()),
                 new RuleAlarms(targets, () -> settings().rules()),
                 new SettingsAlarms(targets, platform.models(), this::settings),
-new PoolAlarms(targets, network),
+                new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
                 probes,
                 new SiteAlarms(targets, probes),
@@ -133,8 +133,14 @@ new PoolAlarms(targets, network),
         samples.gauge("alarms_fresh", "1 if every source of alarms has been checked lately")
                 .add(now.sources().unchecked().isEmpty() ? 1 : 0);
         Samples.Family alarms = samples.gauge(
-                "alarms", "Raised alarms that are not closed, shelved or beneath another one", "target", "type", "severity");
-        AlarmGroup.of(now.list().all().stream().filter(Alarm::isRaised).toList()).stream().map(AlarmGroup::top).filter(Alarm::needsSomebody)
+                "alarms",
+                "Raised alarms that are not closed, shelved or beneath another one",
+                "target",
+                "type",
+                "severity");
+        AlarmGroup.of(now.list().all().stream().filter(Alarm::isRaised).toList()).stream()
+                .map(AlarmGroup::top)
+                .filter(Alarm::needsSomebody)
                 .collect(Collectors.groupingBy(
                         alarm -> List.of(
                                 alarm.id().target().value(),

@@ -1,29 +1,35 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.feature.alarms.source.AlarmRule;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
-import java.util.List;
-import dev.trimtab.core.target.Models;
-import java.util.Optional;
 import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.alarm.Severity;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
+import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.feature.alarms.source.AlarmRule;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /** Rules, shelves and routes that name a target or model which is not there, and so do less than they say. */
 record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> settings) implements AlarmSource {
-    private static final AlarmType WITHOUT_EFFECT = new AlarmType("setting-without-effect", "Correct the name, or take it out.");
+    private static final AlarmType WITHOUT_EFFECT =
+            new AlarmType("setting-without-effect", "Correct the name, or take it out.");
 
     @Override
-    public String name() { return "the settings of alarms"; }
+    public String name() {
+        return "the settings of alarms";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(WITHOUT_EFFECT); }
+    public List<AlarmType> types() {
+        return List.of(WITHOUT_EFFECT);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -32,23 +38,39 @@ record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> se
             return;
         }
         AlarmSettings now = settings.get();
-        now.routes().routes().forEach(route -> raise("route", route.name(), missing(route.targets().stream()), findings));
-        now.shelves().forEach(shelf -> raise("shelf", shelf.name(), missing(shelf.resources().stream().map(resource -> resource.split(":", 2)[0])), findings));
-        now.rules().forEach(rule -> raise("rule", rule.name(), missing(rule.targets().stream()).or(() -> unfit(rule)), findings));
+        now.routes()
+                .routes()
+                .forEach(route -> raise("route", route.name(), missing(route.targets().stream()), findings));
+        now.shelves()
+                .forEach(shelf -> raise(
+                        "shelf",
+                        shelf.name(),
+                        missing(shelf.resources().stream().map(resource -> resource.split(":", 2)[0])),
+                        findings));
+        now.rules()
+                .forEach(rule -> raise(
+                        "rule", rule.name(), missing(rule.targets().stream()).or(() -> unfit(rule)), findings));
     }
 
     private Optional<String> missing(Stream<String> names) {
-        return names.filter(name -> targets.findLoaded(new TargetId(name)).isEmpty()).sorted().findFirst()
+        return names.filter(name -> targets.findLoaded(new TargetId(name)).isEmpty())
+                .sorted()
+                .findFirst()
                 .map(name -> "the target " + name + ", which does not exist");
     }
 
     private Optional<String> unfit(AlarmRule rule) {
-        if (!rule.model().equals(SystemModel.ID.name()) && models.all().stream().noneMatch(served -> served.model().id().name().equals(rule.model()))) {
+        if (!rule.model().equals(SystemModel.ID.name())
+                && models.all().stream()
+                        .noneMatch(served -> served.model().id().name().equals(rule.model()))) {
             return Optional.of("the model " + rule.model() + ", which does not exist");
         }
-        return rule.targets().stream().sorted()
+        return rule.targets().stream()
+                .sorted()
                 .filter(name -> targets.findLoaded(new TargetId(name))
-                        .filter(view -> rule.isFor(view.snapshot().target(), view.model().id()) && rule.leaf(view.model()).isPresent())
+                        .filter(view -> rule.isFor(
+                                        view.snapshot().target(), view.model().id())
+                                && rule.leaf(view.model()).isPresent())
                         .isEmpty())
                 .findFirst()
                 .map(name -> "the target " + name + ", whose model lacks its leaf");
@@ -56,6 +78,8 @@ record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> se
 
     private static void raise(String list, String name, Optional<String> problem, Findings findings) {
         problem.ifPresent(what -> findings.raise(new Finding(
-                WITHOUT_EFFECT.at(Resource.of(TargetId.SYSTEM, SettingsCheck.entry(list, name))), Severity.WARNING, "The " + list + " " + name + " names " + what)));
+                WITHOUT_EFFECT.at(Resource.of(TargetId.SYSTEM, SettingsCheck.entry(list, name))),
+                Severity.WARNING,
+                "The " + list + " " + name + " names " + what)));
     }
 }

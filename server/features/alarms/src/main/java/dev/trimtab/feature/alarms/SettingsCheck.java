@@ -1,49 +1,57 @@
 package dev.trimtab.feature.alarms;
 
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.feature.alarms.source.AlarmRule;
-import dev.trimtab.feature.alarms.list.AlarmTree;
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import dev.trimtab.feature.alarms.route.DeliveryException;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.read.LeafPattern;
-import java.util.List;
-import dev.trimtab.engine.schema.LoadedModel;
-import java.util.Map;
 import dev.trimtab.core.target.Models;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.feature.alarms.list.Shelf;
+import dev.trimtab.feature.alarms.route.DeliveryException;
+import dev.trimtab.feature.alarms.route.Route;
+import dev.trimtab.feature.alarms.source.AlarmRule;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.feature.alarms.route.Route;
-import dev.trimtab.core.admission.RulePaths;
-import dev.trimtab.engine.validation.ServedModel;
-import java.util.Set;
-import com.google.common.collect.Sets;
-import dev.trimtab.feature.alarms.list.Shelf;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.model.Violation;
-import dev.trimtab.core.admission.Write;
-import com.google.common.collect.Streams;
-import dev.trimtab.core.command.Check;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Refuses a new or changed rule, shelf or route that could never work. A target or model that is not there is no reason: it may have been
  * removed since, and an undo or a recovery must still bring the entry back. {@link SettingsAlarms} tells of those.
  */
-record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Supplier<Set<String>> types) implements AdmissionCheck {
+record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Supplier<Set<String>> types)
+        implements AdmissionCheck {
     @Override
-    public Check place() { return Check.SETTINGS; }
+    public Check place() {
+        return Check.SETTINGS;
+    }
 
     @Override
     public List<RulePaths> rules(@Nullable NormalizedNode system) {
         return section.in(system).rules().stream()
-                .map(rule -> new RulePaths("alarm rule " + rule.name(), entry("rule", rule.name()), Set.of(rule.leaves().path()), false, rule::isFor))
+                .map(rule -> new RulePaths(
+                        "alarm rule " + rule.name(),
+                        entry("rule", rule.name()),
+                        Set.of(rule.leaves().path()),
+                        false,
+                        rule::isFor))
                 .toList();
     }
 
@@ -55,14 +63,17 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
         AlarmSettings before = section.in(write.system());
         AlarmSettings after = section.in(write.systemAfter());
         List<Violation> violations = new ArrayList<>();
-        BiConsumer<Path, String> refuse = (entry, problem) -> violations.add(new Violation(entry, "alarms", null, problem, null));
+        BiConsumer<Path, String> refuse =
+                (entry, problem) -> violations.add(new Violation(entry, "alarms", null, problem, null));
         for (AlarmRule rule : added(before.rules(), after.rules())) {
             problem(rule).ifPresent(problem -> refuse.accept(entry("rule", rule.name()), problem));
         }
         for (Shelf shelf : added(before.shelves(), after.shelves())) {
             problems(shelf, write).forEach(problem -> refuse.accept(entry("shelf", shelf.name()), problem));
         }
-        for (Route route : before.routes().equals(after.routes()) ? List.<Route>of() : after.routes().routes()) {
+        for (Route route : before.routes().equals(after.routes())
+                ? List.<Route>of()
+                : after.routes().routes()) {
             try {
                 route.address(after.routes().hosts());
             } catch (DeliveryException e) {
@@ -72,25 +83,38 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
         return Verdict.ofSettings(violations);
     }
 
-    private static <T> List<T> added(List<T> before, List<T> after) { return after.stream().filter(one -> !before.contains(one)).toList(); }
+    private static <T> List<T> added(List<T> before, List<T> after) {
+        return after.stream().filter(one -> !before.contains(one)).toList();
+    }
 
     private List<LoadedModel> versions(String model) {
-        return Stream.concat(models.all().stream(), Stream.of(models.system())).map(ServedModel::model).filter(one -> one.id().name().equals(model)).toList();
+        return Stream.concat(models.all().stream(), Stream.of(models.system()))
+                .map(ServedModel::model)
+                .filter(one -> one.id().name().equals(model))
+                .toList();
     }
 
     private Optional<String> problem(AlarmRule rule) {
         List<LoadedModel> versions = versions(rule.model());
-        if (versions.isEmpty() || versions.stream().anyMatch(model -> rule.leaf(model).isPresent())) {
+        if (versions.isEmpty()
+                || versions.stream().anyMatch(model -> rule.leaf(model).isPresent())) {
             return Optional.empty();
         }
-        String leaf = rule.raises().needsNumbers() ? "number" : "leaf that can be '" + rule.raises().operand() + "'";
-        return Optional.of("no version of the model " + rule.model() + " has a config false " + leaf + " at " + rule.leaves());
+        String leaf = rule.raises().needsNumbers()
+                ? "number"
+                : "leaf that can be '" + rule.raises().operand() + "'";
+        return Optional.of(
+                "no version of the model " + rule.model() + " has a config false " + leaf + " at " + rule.leaves());
     }
 
     private Stream<String> problems(Shelf shelf, Write write) {
         return Streams.concat(
-                Shelf.NO_TIME.equals(shelf.until()) ? Stream.of("its 'until' is no date and time of the calendar") : Stream.empty(),
-                Sets.difference(shelf.types(), types.get()).stream().map(type -> "there is no alarm type " + type + "; there are " + String.join(", ", types.get())),
+                Shelf.NO_TIME.equals(shelf.until())
+                        ? Stream.of("its 'until' is no date and time of the calendar")
+                        : Stream.empty(),
+                Sets.difference(shelf.types(), types.get()).stream()
+                        .map(type ->
+                                "there is no alarm type " + type + "; there are " + String.join(", ", types.get())),
                 shelf.resources().stream().flatMap(resource -> problem(resource, write).stream()));
     }
 
@@ -100,15 +124,19 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
             var nodes = new LeafPattern(resource.path());
             boolean isUnknown = write.model(resource.target())
                     .filter(model -> nodes.node(model).isEmpty())
-                    .filter(model -> versions(model.id().name()).stream().allMatch(version -> nodes.node(version).isEmpty()))
+                    .filter(model -> versions(model.id().name()).stream()
+                            .allMatch(version -> nodes.node(version).isEmpty()))
                     .isPresent();
             return isUnknown || resource.path().hasWildcard()
-                    ? Optional.of(resource.place() + " is no node of " + resource.target() + "; write it without modules and wildcards")
+                    ? Optional.of(resource.place() + " is no node of " + resource.target()
+                            + "; write it without modules and wildcards")
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(text + " is no resource: " + e.getMessage());
         }
     }
 
-    static Path entry(String list, String name) { return AlarmTree.ALARMS.child(new PathElement(list, Map.of("name", name))); }
+    static Path entry(String list, String name) {
+        return AlarmTree.ALARMS.child(new PathElement(list, Map.of("name", name)));
+    }
 }

@@ -283,10 +283,14 @@ class AlarmsApiTest {
         rest.post(alarm("target", "acme").path("url").asText() + "/shelve", "{'minutes': 30}");
         rest.delete(SYSTEM + "/targets/target/acme");
         found.clear();
-        await().untilAsserted(() -> assertThat(rest.get(SYSTEM + "/alarms").text()).doesNotContain("acme"));
+        await().untilAsserted(
+                        () -> assertThat(rest.get(SYSTEM + "/alarms").text()).doesNotContain("acme"));
 
-        assertThat(rest.put(SYSTEM + "/alarms/shelf/works", "{'resource': ['acme:/site']}").status()).isEqualTo(201);
-        assertThat(alarm("type", "setting-without-effect").path("text").asText()).isEqualTo("The shelf works names the target acme, which does not exist");
+        assertThat(rest.put(SYSTEM + "/alarms/shelf/works", "{'resource': ['acme:/site']}")
+                        .status())
+                .isEqualTo(201);
+        assertThat(alarm("type", "setting-without-effect").path("text").asText())
+                .isEqualTo("The shelf works names the target acme, which does not exist");
 
         rest.put(SYSTEM + "/targets/target/acme", "{'model': 'aether', 'version': '2.1.0'}");
         awaitNone();

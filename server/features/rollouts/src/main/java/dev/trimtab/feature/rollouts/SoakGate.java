@@ -75,7 +75,8 @@ final class SoakGate {
             if (targets.contains(target)
                     && Severity.of(severity).isAbove(allowed)
                     && !RolloutAlarms.isAboutRollouts(type)
-                    && !isBeneath(alarm, target) && counts(alarm, since)) {
+                    && !isBeneath(alarm, target)
+                    && counts(alarm, since)) {
                 broken.add(target + " has a " + severity + " alarm " + type);
             }
         }
@@ -84,7 +85,8 @@ final class SoakGate {
 
     /** Its cause is judged in its place, and may be closed or shelved. */
     private static boolean isBeneath(DataNode alarm, String target) {
-        return alarm.entries("related-alarm").stream().anyMatch(cause -> cause.text("resource").startsWith(target + ":"));
+        return alarm.entries("related-alarm").stream()
+                .anyMatch(cause -> cause.text("resource").startsWith(target + ":"));
     }
 
     private static boolean counts(DataNode alarm, Instant since) {

@@ -133,7 +133,10 @@ public final class AlarmList {
             for (int i = 0; i < cleared.size(); i++) {
                 Alarm alarm = cleared.get(i);
                 boolean isOld = alarm.changed().plus(CLEARED_KEPT).isBefore(now) && !isShelvedByPerson(alarm, now);
-                if (isOld || i >= CLEARED_MAX || tree.isGone(alarm.id().target())) { // or the next target of that name would get what people said
+                if (isOld
+                        || i >= CLEARED_MAX
+                        || tree.isGone(
+                                alarm.id().target())) { // or the next target of that name would get what people said
                     remove(alarm.id());
                 }
             }

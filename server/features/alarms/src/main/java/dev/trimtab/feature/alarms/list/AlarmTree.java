@@ -43,10 +43,12 @@ public record AlarmTree(Targets targets, InstantSource clock) {
     }
 
     boolean isGone(TargetId target) {
-return targets.findLoaded(target).isEmpty() && targets.settings(target).isEmpty() && !targets.loading().contains(target);
-}
+        return targets.findLoaded(target).isEmpty()
+                && targets.settings(target).isEmpty()
+                && !targets.loading().contains(target);
+    }
 
-void showFresh(boolean isFresh) {
+    void showFresh(boolean isFresh) {
         report(List.of(put(LIST.child("is-fresh"), JsonNodeFactory.instance.booleanNode(isFresh))));
     }
 

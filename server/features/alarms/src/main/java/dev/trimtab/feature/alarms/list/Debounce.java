@@ -1,9 +1,8 @@
 package dev.trimtab.feature.alarms.list;
 
-import java.util.function.Predicate;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when what one source finds changes its alarms: delays, and the damping of faults that flap. Not thread-safe. */
@@ -41,7 +41,9 @@ final class Debounce {
                     .ifPresent(changes::add);
         }
         for (Alarm alarm : own.values()) {
-            if (alarm.isRaised() && !check.found().containsKey(alarm.id()) && (isGone.test(alarm.id().target()) || clears(alarm.id(), check, now))) {
+            if (alarm.isRaised()
+                    && !check.found().containsKey(alarm.id())
+                    && (isGone.test(alarm.id().target()) || clears(alarm.id(), check, now))) {
                 absentSince.remove(alarm.id());
                 changes.add(alarm.clearedAt(now));
             }

@@ -1,14 +1,14 @@
 package dev.trimtab.feature.alarms.list;
 
-import com.google.common.collect.Comparators;
-import java.time.format.DateTimeParseException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Comparators;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

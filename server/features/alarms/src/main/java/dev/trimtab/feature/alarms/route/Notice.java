@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.route;
 
-import java.util.UUID;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.Finding;
@@ -8,6 +7,7 @@ import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +34,14 @@ record Notice(
 
     /** What has happened to a notice; {@code before} is what the receiver has been told, null for nothing. */
     record Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, String id) {
-        Event(String type, Notice notice, @Nullable Notice before, boolean isEnd) { this(type, notice, before, isEnd, UUID.randomUUID().toString()); }
+        Event(String type, Notice notice, @Nullable Notice before, boolean isEnd) {
+            this(type, notice, before, isEnd, UUID.randomUUID().toString());
+        }
 
         /** As a retry of an earlier one. */
-        Event withId(String earlier) { return new Event(type, notice, before, isEnd, earlier); }
+        Event withId(String earlier) {
+            return new Event(type, notice, before, isEnd, earlier);
+        }
     }
 
     static Notice of(Alarm alarm, String advice) {

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.route;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.store.Codec;
@@ -10,6 +9,7 @@ import dev.trimtab.core.store.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +32,8 @@ final class Outbox {
     /** By what has happened to which notice. */
     private Map<String, Waiting> waiting = new HashMap<>();
 
-/** An event keeps its id until it is delivered. */
-private record Waiting(Notice.Event event, Instant since) {}
+    /** An event keeps its id until it is delivered. */
+    private record Waiting(Notice.Event event, Instant since) {}
 
     Outbox(RecordStore store, Route route) {
         this.store = store;
@@ -73,7 +73,11 @@ private record Waiting(Notice.Event event, Instant since) {}
         Map<String, Waiting> next = new LinkedHashMap<>();
         for (Notice.Event event : events) {
             Waiting earlier = waiting.get(key(event));
-            next.put(key(event), earlier == null ? new Waiting(event, time) : new Waiting(event.withId(earlier.event().id()), earlier.since()));
+            next.put(
+                    key(event),
+                    earlier == null
+                            ? new Waiting(event, time)
+                            : new Waiting(event.withId(earlier.event().id()), earlier.since()));
         }
         waiting = next;
         return next.values().stream()
@@ -104,7 +108,7 @@ private record Waiting(Notice.Event event, Instant since) {}
 
     /** If this cannot be stored, this leader does not send them again, but the next one does. */
     void delivered(List<Notice.Event> events) {
-events.forEach(event -> waiting.remove(key(event)));
+        events.forEach(event -> waiting.remove(key(event)));
         events.forEach(event -> sent.compute(event.notice().id(), (_, _) -> event.isEnd() ? null : event.notice()));
         for (List<Notice.Event> some : Lists.partition(events, WRITTEN_AT_ONCE)) {
             List<RecordChange> changes = some.stream()

@@ -29,7 +29,8 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
         var now = new Situation(new ArrayList<>(), new HashMap<>(), new HashMap<>());
         List<Alarm> about = new ArrayList<>();
         for (Alarm alarm : alarms.stream().filter(Alarm::isRaised).toList()) {
-            if (alarm.id().resource().equals(itself) || route.isAbout(alarm.id().target().value())) {
+            if (alarm.id().resource().equals(itself)
+                    || route.isAbout(alarm.id().target().value())) {
                 about.add(alarm);
             } else {
                 now.ends.put(notice.apply(alarm).id(), "withdrawn");
@@ -50,10 +51,7 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
                 }
             }
         }
-        AlarmGroup.of(severe).stream()
-                .map(AlarmGroup::top)
-                .map(notice)
-                .forEach(now.news::add);
+        AlarmGroup.of(severe).stream().map(AlarmGroup::top).map(notice).forEach(now.news::add);
         for (Approval approval : approvals) {
             if (route.approvals() && approval.targets().stream().allMatch(route::isAbout)) {
                 now.news.add(approval.notice());

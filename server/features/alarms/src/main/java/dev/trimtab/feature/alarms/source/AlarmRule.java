@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.model.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.alarm.Severity;
 import dev.trimtab.core.read.Comparison;
@@ -10,6 +9,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,23 +1,25 @@
 package dev.trimtab.feature.alarms.route;
 
-import dev.trimtab.feature.alarms.list.Alarm;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.alarm.AlarmId;
-import java.util.ArrayList;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.feature.alarms.list.Alarm;
 import java.time.Duration;
 import java.time.Instant;
-import dev.trimtab.api.rest.http.Json;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class OutboxTest {
     private static final Instant NOW = Instant.parse("2026-12-27T10:00:00Z");
-    private static final Route ROUTE = new Route("noc", Set.of(), Severity.MINOR, true, Duration.ZERO, "webhook", Json.object());
+    private static final Route ROUTE =
+            new Route("noc", Set.of(), Severity.MINOR, true, Duration.ZERO, "webhook", Json.object());
     private static final Alarm SITE = alarm("site-lost", null);
     private static final Alarm USER_PLANE = alarm("user-plane-down", null);
 
@@ -25,7 +27,18 @@ class OutboxTest {
     private final List<String> ids = new ArrayList<>();
 
     private static Alarm alarm(String type, @Nullable AlarmId parent) {
-        return new Alarm(new AlarmId(Resource.parse("acme:/"), type, ""), Severity.MAJOR, "", "", NOW, NOW, NOW, null, List.of(), null, parent);
+        return new Alarm(
+                new AlarmId(Resource.parse("acme:/"), type, ""),
+                Severity.MAJOR,
+                "",
+                "",
+                NOW,
+                NOW,
+                NOW,
+                null,
+                List.of(),
+                null,
+                parent);
     }
 
     private List<Notice.Event> due(Alarm... alarms) {
@@ -36,7 +49,9 @@ class OutboxTest {
         List<Notice.Event> events = due(alarms);
         outbox.delivered(events);
         events.forEach(event -> ids.add(event.id()));
-        return events.stream().map(event -> event.type() + " " + event.notice().type()).toList();
+        return events.stream()
+                .map(event -> event.type() + " " + event.notice().type())
+                .toList();
     }
 
     @Test
@@ -44,7 +59,8 @@ class OutboxTest {
         String first = due(SITE).getFirst().id();
         for (int i = 0; i < 2; i++) {
             assertThat(deliver(SITE)).containsExactly("alarm.raised site-lost");
-            assertThat(deliver(SITE.withOperatorState("closed", "admin", "", NOW))).containsExactly("alarm.closed site-lost");
+            assertThat(deliver(SITE.withOperatorState("closed", "admin", "", NOW)))
+                    .containsExactly("alarm.closed site-lost");
         }
 
         assertThat(ids).startsWith(first).doesNotHaveDuplicates();

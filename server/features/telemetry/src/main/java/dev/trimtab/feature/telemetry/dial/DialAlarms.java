@@ -3,40 +3,46 @@ package dev.trimtab.feature.telemetry.dial;
 import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.alarm.AlarmType;
-import java.util.ArrayList;
-import java.time.Duration;
 import dev.trimtab.core.alarm.Finding;
 import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
-import dev.trimtab.core.alarm.Resource;
 import java.util.Set;
-import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.Targets;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.core.read.VisibleTarget;
+
 /**
  * Dials without data. If Prometheus does not answer, that is one alarm of the server. Each target that is left without values has one
  * beneath it, since its people do not see the server's.
  */
 record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader reader) implements AlarmSource {
     private static final AlarmType NO_DATA = new AlarmType(
-            "dial-without-data", "Check Prometheus, what it scrapes, and the dial's query. Rules and loops cannot use the dial.");
+            "dial-without-data",
+            "Check Prometheus, what it scrapes, and the dial's query. Rules and loops cannot use the dial.");
     private static final Path TELEMETRY = Path.parse("/system/telemetry");
     private static final AlarmId PROMETHEUS = NO_DATA.at(Resource.of(TargetId.SYSTEM, TELEMETRY), "prometheus");
     /** A new instance has no series before it is scraped, and no rate before it is scraped twice. */
     private static final int EMPTY_POLLS = 12;
 
     @Override
-    public String name() { return "dials"; }
+    public String name() {
+        return "dials";
+    }
 
     @Override
-    public List<AlarmType> types() { return List.of(NO_DATA); }
+    public List<AlarmType> types() {
+        return List.of(NO_DATA);
+    }
 
     @Override
     public void check(Findings findings) {
@@ -46,7 +52,8 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
         List<Dial> unavailable = new ArrayList<>();
         for (Dial dial : bindings.dials()) {
             Reading reading = reader.of(dial);
-            AlarmId id = NO_DATA.at(Resource.of(TargetId.SYSTEM, TELEMETRY.child(new PathElement("dial", Map.of("name", dial.name())))));
+            AlarmId id = NO_DATA.at(Resource.of(
+                    TargetId.SYSTEM, TELEMETRY.child(new PathElement("dial", Map.of("name", dial.name())))));
             String subject = "The dial " + dial.name() + " has no data";
             if (reading.isUnread()) {
                 findings.keep(_ -> true);
@@ -54,14 +61,23 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
                 findings.keep(id::equals);
                 unavailable.add(dial);
             } else if (reading.status() == Dials.Status.FAILED) {
-                raise(new Finding(id, Severity.MINOR, subject + ": " + reading.problem()), dial.name(), List.of(dial), findings);
+                raise(
+                        new Finding(id, Severity.MINOR, subject + ": " + reading.problem()),
+                        dial.name(),
+                        List.of(dial),
+                        findings);
             } else if (reading.samples().isEmpty() && !having(List.of(dial)).isEmpty()) {
                 String why = reading.problem().isEmpty() ? "its query gives no series" : reading.problem();
-                raise(new Finding(id, Severity.WARNING, subject + ": " + why).after(poll.multipliedBy(EMPTY_POLLS)), dial.name(), List.of(dial), findings);
+                raise(
+                        new Finding(id, Severity.WARNING, subject + ": " + why).after(poll.multipliedBy(EMPTY_POLLS)),
+                        dial.name(),
+                        List.of(dial),
+                        findings);
             }
         }
         if (!unavailable.isEmpty()) {
-            String text = "No dial has data: " + reader.of(unavailable.getFirst()).problem();
+            String text =
+                    "No dial has data: " + reader.of(unavailable.getFirst()).problem();
             raise(new Finding(PROMETHEUS, Severity.MINOR, text).after(poll), "", unavailable, findings);
         }
     }
@@ -71,7 +87,10 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
         Set<AlarmId> effects = new HashSet<>();
         for (TargetId target : having(dials)) {
             AlarmId id = NO_DATA.at(Resource.of(target), dial);
-            String text = (dial.isEmpty() ? "The dials of " + target + " have" : "The dial " + dial + " of " + target + " has") + " no data";
+            String text = (dial.isEmpty()
+                            ? "The dials of " + target + " have"
+                            : "The dial " + dial + " of " + target + " has")
+                    + " no data";
             findings.raise(new Finding(id, cause.severity(), text + ", so a fault may go unseen").after(cause.delay()));
             effects.add(id);
         }
@@ -81,8 +100,14 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
     /** The targets with an instance of one of these dials. */
     private List<TargetId> having(List<Dial> dials) {
         return targets.all().stream()
-                .filter(view -> dials.stream().anyMatch(dial -> dial.leaf().in(view.model()).filter(Dial::canShow).isPresent()
-                        && !dial.leaf().instances(new VisibleTarget(view, Visibility.ALL), Path.ROOT).isEmpty()))
+                .filter(view -> dials.stream()
+                        .anyMatch(dial -> dial.leaf()
+                                        .in(view.model())
+                                        .filter(Dial::canShow)
+                                        .isPresent()
+                                && !dial.leaf()
+                                        .instances(new VisibleTarget(view, Visibility.ALL), Path.ROOT)
+                                        .isEmpty()))
                 .map(view -> view.snapshot().target())
                 .toList();
     }
