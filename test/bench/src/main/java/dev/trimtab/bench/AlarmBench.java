@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /** How soon an alarm is in the list, what many of them take, and what one that flaps costs. */
 final class AlarmBench {
-    private static final int FAULTS = 200;
+    private static final int FAULTS = 100;
     private static final int STANDING = 10_000;
     private static final int CLIENTS = 16;
     private static final int TURNS = 6;
@@ -52,7 +52,7 @@ final class AlarmBench {
     /** From the Set that a backend refuses until a subscriber has the alarm. The commit and the refusal are part of it. */
     private Row raise() {
         BlockingQueue<Long> heard = new LinkedBlockingQueue<>();
-        try (var backend = new Receiver(false);
+        try (var backend = new Receiver(false).refusing();
                 ServerProcess server = Processes.server(folder.resolve("raise"));
                 var client = new Client(server)) {
             SouthBench.connect(client, backend, FAULTS);
@@ -112,10 +112,7 @@ final class AlarmBench {
         client.addEntries("t0", 0, CLIENTS);
         var count = new AtomicLong();
         while (count.get() < 2 * STANDING) {
-            var _ = Load.run(
-                    CLIENTS,
-                    Duration.ZERO,
-                    ROUND,
+            var _ = Load.once(CLIENTS, ROUND,
                     (entry, _) -> client.setLeaf("t0", entry, "value " + count.incrementAndGet()));
         }
         return server.heapBytes();
@@ -134,7 +131,7 @@ final class AlarmBench {
         var isFlapping = new AtomicBoolean();
         var count = new AtomicLong();
         var changes = new AtomicLong(-1); // the subscription's first answer
-        try (var backend = new Receiver(false);
+        try (var backend = new Receiver(false).refusing();
                 ServerProcess server = Processes.server(folder.resolve("flap"));
                 var client = new Client(server);
                 var timer = Executors.newSingleThreadScheduledExecutor()) {
@@ -159,7 +156,7 @@ final class AlarmBench {
             for (int i = 0; i < 2 * TURNS; i++) {
                 int flaps = (i + 1) / 2 % 2;
                 isFlapping.set(flaps == 1);
-                rates[flaps] += Load.run(CLIENTS, Duration.ZERO, ROUND, set).perSecond();
+                rates[flaps] += Load.once(CLIENTS, ROUND, set).perSecond();
             }
             timer.shutdown();
             show.accept(TelemetryBench.row(

@@ -68,7 +68,8 @@ final class Load {
                 .toList();
     }
 
-    private static Sample once(int clients, Duration time, Call call) {
+    /** Lets {@code clients} call for a time, without a warm-up. */
+static Sample once(int clients, Duration time, Call call) {
         long start = System.nanoTime();
         long end = start + time.toNanos();
         List<Callable<long[]>> running = new ArrayList<>();

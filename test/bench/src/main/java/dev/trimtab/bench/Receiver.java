@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A backend of any number of targets that accepts everything at once, and notes when it is called. */
 final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
-    /** Is in the only values that it refuses. */
+    
     static final String REFUSED = "refuse";
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -42,6 +42,7 @@ final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
     private final AtomicLong reported = new AtomicLong();
     private final boolean reports;
     private volatile boolean closed;
+private volatile boolean refuses;
 
     /** @param reports whether it also reports as much as the server takes */
     Receiver(boolean reports) {
@@ -57,7 +58,13 @@ final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
         }
     }
 
-    int port() {
+    /** From now on it refuses a Set that has {@link #REFUSED} in it. */
+Receiver refusing() {
+refuses = true;
+return this;
+}
+
+int port() {
         return server.getPort();
     }
 
@@ -96,9 +103,7 @@ final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
     @Override
     public void set(SetRequest request, StreamObserver<SetResponse> answer) {
         long time = System.nanoTime();
-        if (request.getUpdateList().stream()
-                .anyMatch(update ->
-                        update.getVal().getJsonIetfVal().toStringUtf8().contains(REFUSED))) {
+        if (refuses && request.toByteString().toStringUtf8().contains(REFUSED)) {
             answer.onError(
                     Status.INVALID_ARGUMENT.withDescription("it is refused").asException());
             return;
