@@ -3,16 +3,18 @@ package dev.trimtab.bench;
 import com.google.common.base.Preconditions;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.proto.gnmi.SubscribeResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.concurrent.BlockingQueue;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,18 +53,20 @@ final class AlarmBench {
 
     /** From the Set that a backend refuses until a subscriber has the alarm. The commit and the refusal are part of it. */
     private Row raise() {
-        BlockingQueue<Long> heard = new LinkedBlockingQueue<>();
+        Map<String, Long> heard = new ConcurrentHashMap<>();
         try (var backend = new Receiver(false).refusing();
                 ServerProcess server = Processes.server(folder.resolve("raise"));
                 var client = new Client(server)) {
             SouthBench.connect(client, backend, FAULTS);
-            client.subscribe("system", CLEARED, _ -> heard.add(System.nanoTime()));
-            var _ = next(heard);
+            client.subscribe("system", CLEARED, response -> heard.putIfAbsent(resource(response), System.nanoTime()));
+            await(() -> heard.containsKey(""));
             long[] times = new long[FAULTS];
             for (int i = 0; i < FAULTS; i++) {
                 long start = System.nanoTime();
                 client.setLeaf("t" + i, 0, Receiver.REFUSED);
-                times[i] = next(heard) - start;
+                String resource = "t" + i + ":/";
+                await(() -> heard.containsKey(resource));
+                times[i] = heard.getOrDefault(resource, start) - start;
             }
             Sample warm = Sample.ofOneByOne(Arrays.copyOfRange(times, FAULTS / 2, FAULTS));
             return TelemetryBench.row(
@@ -70,9 +74,12 @@ final class AlarmBench {
         }
     }
 
-    private static long next(BlockingQueue<Long> heard) {
-        await(() -> !heard.isEmpty());
-        return heard.remove();
+    /** Of the alarm that an update is about; empty for the sync response. */
+    private static String resource(SubscribeResponse response) {
+        return response.getUpdate().getUpdateList().stream()
+                .flatMap(update -> update.getPath().getElemList().stream())
+                .map(element -> element.getKeyOrDefault("resource", ""))
+                .collect(Collectors.joining());
     }
 
     /** A rule raises an alarm for each of many targets. */
@@ -112,8 +119,8 @@ final class AlarmBench {
         client.addEntries("t0", 0, CLIENTS);
         var count = new AtomicLong();
         while (count.get() < 2 * STANDING) {
-            var _ = Load.once(CLIENTS, ROUND,
-                    (entry, _) -> client.setLeaf("t0", entry, "value " + count.incrementAndGet()));
+            var _ = Load.once(
+                    CLIENTS, ROUND, (entry, _) -> client.setLeaf("t0", entry, "value " + count.incrementAndGet()));
         }
         return server.heapBytes();
     }
@@ -130,14 +137,21 @@ final class AlarmBench {
     private void flap(Consumer<Row> show) {
         var isFlapping = new AtomicBoolean();
         var count = new AtomicLong();
-        var changes = new AtomicLong(-1); // the subscription's first answer
+        var changes = new AtomicLong();
+        var last = new AtomicReference<>("");
         try (var backend = new Receiver(false).refusing();
                 ServerProcess server = Processes.server(folder.resolve("flap"));
                 var client = new Client(server);
                 var timer = Executors.newSingleThreadScheduledExecutor()) {
             SouthBench.connect(client, backend, 1);
             client.addTarget("other", CLIENTS);
-            client.subscribe("system", CLEARED, _ -> changes.incrementAndGet());
+            client.subscribe(
+                    "system",
+                    CLEARED,
+                    response -> response.getUpdate().getUpdateList().forEach(update -> {
+                        String value = update.getVal().toString();
+                        changes.addAndGet(value.equals(last.getAndSet(value)) ? 0 : 1);
+                    }));
             var turn = new AtomicLong();
             var _ = timer.scheduleAtFixedRate(
                     () -> {

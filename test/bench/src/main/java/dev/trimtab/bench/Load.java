@@ -69,7 +69,7 @@ final class Load {
     }
 
     /** Lets {@code clients} call for a time, without a warm-up. */
-static Sample once(int clients, Duration time, Call call) {
+    static Sample once(int clients, Duration time, Call call) {
         long start = System.nanoTime();
         long end = start + time.toNanos();
         List<Callable<long[]>> running = new ArrayList<>();

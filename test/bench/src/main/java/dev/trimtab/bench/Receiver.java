@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A backend of any number of targets that accepts everything at once, and notes when it is called. */
 final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
-    
+
     static final String REFUSED = "refuse";
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -42,7 +42,7 @@ final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
     private final AtomicLong reported = new AtomicLong();
     private final boolean reports;
     private volatile boolean closed;
-private volatile boolean refuses;
+    private volatile boolean refuses;
 
     /** @param reports whether it also reports as much as the server takes */
     Receiver(boolean reports) {
@@ -59,12 +59,12 @@ private volatile boolean refuses;
     }
 
     /** From now on it refuses a Set that has {@link #REFUSED} in it. */
-Receiver refusing() {
-refuses = true;
-return this;
-}
+    Receiver refusing() {
+        refuses = true;
+        return this;
+    }
 
-int port() {
+    int port() {
         return server.getPort();
     }
 

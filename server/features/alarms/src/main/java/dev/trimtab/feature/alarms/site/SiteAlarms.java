@@ -71,8 +71,7 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
                     findings.raise(new Finding(
                                     LOST.at(site.resource()),
                                     Severity.CRITICAL,
-                                    "The " + site.name() + " is lost. These are down: "
-                                            + String.join(", ", parts.down))
+                                    "The " + site.name() + " is lost. These are down: " + String.join(", ", parts.down))
                             .causing(parts.effects)
                             .causingAllBelow());
                 } else if (!parts.hasWorking) {
