@@ -103,7 +103,7 @@ final class Receiver extends gNMIGrpc.gNMIImplBase implements AutoCloseable {
     @Override
     public void set(SetRequest request, StreamObserver<SetResponse> answer) {
         long time = System.nanoTime();
-        if (refuses && request.toByteString().toStringUtf8().contains(REFUSED)) {
+        if (refuses && request.toString().contains(REFUSED)) {
             answer.onError(
                     Status.INVALID_ARGUMENT.withDescription("it is refused").asException());
             return;
