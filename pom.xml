@@ -4,7 +4,7 @@
 
   <groupId>dev.trimtab</groupId>
   <artifactId>trimtab</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Trimtab</name>
   <description>A model-driven runtime-control server</description>
@@ -46,6 +46,7 @@
     <module>server/features/ci</module>
     <module>server/features/alarms</module>
     <module>server/features/roc</module>
+    <module>server/features/sims</module>
     <module>server/app</module>
     <module>adapters/adapter-kit</module>
     <module>adapters/git</module>
@@ -117,6 +118,12 @@
     <ratis.version>3.3.0</ratis.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
+    <commons-codec.version>1.22.1</commons-codec.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-io.version>2.20.0</commons-io.version>
+    <commons-lang3.version>3.18.0</commons-lang3.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <semver4j.version>6.0.0</semver4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <serverlessworkflow.version>7.13.4.Final</serverlessworkflow.version>
@@ -287,6 +294,41 @@
         <version>${standardwebhooks.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel</artifactId>
+        <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.semver4j</groupId>
         <artifactId>semver4j</artifactId>
         <version>${semver4j.version}</version>
@@ -426,6 +468,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-feature-roc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-sims</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

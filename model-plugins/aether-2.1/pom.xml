@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.trimtab</groupId>
     <artifactId>trimtab</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -49,6 +49,13 @@
       <resource>
         <directory>${project.basedir}/../../yang/constraints/1.0.0</directory>
         <targetPath>yang/aether/2.1.0</targetPath>
+        <includes>
+          <include>*.yang</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>${project.basedir}/../../yang/extensions/1.0.0</directory>
+        <targetPath>yang/extensions/1.0.0</targetPath>
         <includes>
           <include>*.yang</include>
         </includes>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.trimtab</groupId>
     <artifactId>trimtab</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -16,6 +16,10 @@
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-model-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
   </dependencies>
 

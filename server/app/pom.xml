@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.trimtab</groupId>
     <artifactId>trimtab</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -34,6 +34,14 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-adapter-git</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-feature-gitops</artifactId>
     </dependency>
     <dependency>
@@ -55,6 +63,10 @@
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-feature-roc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-feature-sims</artifactId>
     </dependency>
     <!-- The models and adapters that come with the server. -->
     <dependency>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.trimtab</groupId>
     <artifactId>trimtab</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -15,6 +15,7 @@
   <properties>
     <!-- Tests read it, so they run again when it changes. -->
     <maven.build.cache.input.1>../../README.md</maven.build.cache.input.1>
+    <maven.build.cache.input.tutorials>../../docs/tutorials</maven.build.cache.input.tutorials>
     <!-- The longest test, ClusterFaultsTest, begins early, and the others run beside it. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
