@@ -69,7 +69,7 @@ final class OpenApiDocumentTest {
     void everyOperationHasANameOfItsOwn() {
         List<String> names = document.at("/paths").findValuesAsText("operationId");
 
-        assertThat(names).hasSizeBetween(100, 200).doesNotHaveDuplicates();
+        assertThat(names).hasSizeBetween(100, 300).doesNotHaveDuplicates();
     }
 
     @Test

@@ -213,14 +213,13 @@ public final class ApiClient implements AutoCloseable {
         if (!token.isEmpty()) {
             http.header("Authorization", "Bearer " + token);
         }
-        JsonNode body = request.body();
-        if (body == null) {
+        if (request.body() == null) {
             return http.method(request.method(), BodyPublishers.noBody()).build();
         }
         if (!request.headers().containsKey("Content-Type")) {
             http.header("Content-Type", "application/json");
         }
-        return http.method(request.method(), BodyPublishers.ofString(body.toString()))
+        return http.method(request.method(), BodyPublishers.ofByteArray(request.bytes()))
                 .build();
     }
 

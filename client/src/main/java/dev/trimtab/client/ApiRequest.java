@@ -1,6 +1,7 @@
 package dev.trimtab.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BinaryNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public record ApiRequest(
         Map<String, String> headers,
         @Nullable JsonNode body,
         Duration timeout) {
+    private static final String FILE = "application/octet-stream";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     public ApiRequest {
@@ -42,6 +44,18 @@ public record ApiRequest(
 
     public ApiRequest body(JsonNode newBody) {
         return new ApiRequest(method, path, query, headers, newBody, timeout);
+    }
+
+    /** With a file as its body, byte for byte. */
+    public ApiRequest file(byte[] content) {
+        return body(BinaryNode.valueOf(content)).header("Content-Type", FILE);
+    }
+
+    /** The body as it is sent. */
+    byte[] bytes() {
+        return body instanceof BinaryNode file && FILE.equals(headers.get("Content-Type"))
+                ? file.binaryValue()
+                : String.valueOf(body).getBytes(StandardCharsets.UTF_8);
     }
 
     public ApiRequest query(String name, String value) {

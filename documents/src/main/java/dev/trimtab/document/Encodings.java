@@ -46,7 +46,8 @@ public final class Encodings {
         return (int) (text.substring(0, index) + " ").lines().count();
     }
 
-    private static Charset detect(byte[] bytes) {
+    /** By the byte order mark, or by the zeros beside a first character of ASCII; UTF-8 without either. */
+    public static Charset detect(byte[] bytes) {
         int first = at(bytes, 0);
         int second = at(bytes, 1);
         boolean littleEndian = (first == 0xFF && second == 0xFE) || (first > 0 && second == 0);

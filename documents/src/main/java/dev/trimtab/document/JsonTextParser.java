@@ -1,5 +1,6 @@
 package dev.trimtab.document;
 
+import com.fasterxml.jackson.core.ErrorReportConfiguration;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -15,6 +16,9 @@ import java.util.Map;
 /** Makes nodes of JSON. Numbers and literals are plain scalars, as they are in YAML. */
 record JsonTextParser(JsonParser in, DocumentReader bounds) {
     private static final JsonFactory JSON = JsonFactory.builder()
+            .errorReportConfiguration(ErrorReportConfiguration.builder()
+                    .maxErrorTokenLength(4) // it may be a secret that lacks its quotes
+                    .build())
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
                     .build())

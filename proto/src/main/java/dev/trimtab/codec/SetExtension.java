@@ -36,6 +36,9 @@ public final class SetExtension {
     /** Its value if only what the previous Set brought is refused again, and all that is new has been accepted. */
     public static final String REFUSAL_REPEATED = "repeated";
 
+    /** Its value with UNAVAILABLE if nothing has failed, and the adapter is still at work on the Set. */
+    public static final String REFUSAL_UNFINISHED = "unfinished";
+
     private SetExtension() {}
 
     public static Extension of(SetOptions options) {

@@ -2,17 +2,19 @@ package dev.trimtab.app;
 
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.credentials.CredentialReport;
 import dev.trimtab.core.credentials.CredentialValidation;
+import dev.trimtab.core.credentials.ServerCredentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Checks the credentials that are written to the store, and tells their state.
+ * Checks the credentials that are written to the store, tells their state, and tests connections with them.
  *
  * @param folders has the folders of credentials
  */
@@ -23,6 +25,13 @@ record CredentialsFeature(Platform platform, Path folders) implements Feature {
     @Override
     public List<AdmissionCheck> checks() {
         return List.of(new CredentialValidation(folders, platform.authorizer()));
+    }
+
+    @Override
+    public void routes(RestApi api) {
+        var probe = new ConnectionProbe(platform, new ServerCredentials(folders, platform.targets()));
+        api.routes()
+                .post("/api/v1/targets/{target}/connection-test", api.session().administers(probe::post));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.trimtab.feature.gitops.GitOpsFeature;
 import dev.trimtab.feature.loops.LoopsFeature;
 import dev.trimtab.feature.roc.RocFeature;
 import dev.trimtab.feature.rollouts.RolloutsFeature;
+import dev.trimtab.feature.sims.SimsFeature;
 import dev.trimtab.feature.telemetry.TelemetryFeature;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ public final class FeatureList {
                 RolloutsFeature::new,
                 platform -> new CiFeature(platform, access),
                 RocFeature::new,
+                SimsFeature::new,
                 platform -> new AlarmsFeature(platform, data, access));
     }
 }

@@ -5,6 +5,7 @@ import dev.trimtab.core.start.StartException;
 import dev.trimtab.core.store.Breakdown;
 import dev.trimtab.southbound.adapter.Adapters;
 import dev.trimtab.store.version.Versions;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -66,8 +67,13 @@ public final class Main {
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().name("trimtab-stop").unstarted(server::close));
         var _ = server.failure().thenAccept(reason -> Breakdown.end("the store has stopped", reason));
-        say("gNMI at " + config.gnmi().inUrl(server.gnmiPort()) + ", REST at http"
-                + (config.tls().isPresent() ? "s" : "") + "://" + config.rest().inUrl(server.restPort()));
+        String rest = (config.tls().isPresent() ? "https://" : "http://")
+                + config.rest().inUrl(server.restPort());
+        if (Main.class.getResource("/portal/index.html") != null) {
+            say("the portal is at " + config.http().url().map(URI::toString).orElse(rest) + "/portal/");
+        }
+        // Scripts wait for this line, so it is the last one.
+        say("gNMI at " + config.gnmi().inUrl(server.gnmiPort()) + ", REST at " + rest);
     }
 
     private static void say(String sentence) {

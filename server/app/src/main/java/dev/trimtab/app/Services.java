@@ -167,7 +167,11 @@ final class Services implements AutoCloseable {
                         authorizer,
                         targets,
                         store.key(),
-                        List.of(store, standby.checkpoints(), new AuditBackup(standby.audit(), store.key()))),
+                        List.of(
+                                standby.checkpoints().afterErasures(store),
+                                store,
+                                standby.checkpoints(),
+                                new AuditBackup(standby.audit(), store.key()))),
                 Identities.of(
                         store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, standby.audit(), clock),
                 oidc.map(OpenIdConnect::signIns),

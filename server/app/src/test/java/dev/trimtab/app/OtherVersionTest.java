@@ -164,6 +164,36 @@ class OtherVersionTest {
     }
 
     @Test
+    void aSuspendedCardNeitherLooksNorBecomesEnabledAndKeepsItsKeys() {
+        String card = "/site/berlin/sim-card/berlin-sim-1";
+        String key = "465b5ce8b199b49faa5f0a2ee238a6bc";
+        ok("PUT", NEW + card + "/keys", "{'k':'" + key + "','opc':'" + key + "'}");
+        ok("PUT", NEW + card + "/status", "'suspended'");
+        String device = server.get(NEW + "/site/berlin/device")
+                .valueStream()
+                .filter(one -> one.path("sim-card").asText().equals("berlin-sim-1"))
+                .findFirst()
+                .orElseThrow()
+                .get("device-id")
+                .asText();
+        String enable = "/site/berlin/device-group/cameras/device/" + device + "/enable";
+        JsonNode before = server.get(NEW + card);
+
+        assertThat(server.get(OLD + enable).asBoolean()).isFalse();
+        assertThat(server.get(ROOT).toString()).doesNotContain(key, "keys");
+        ok("PUT", ROOT, server.get(ROOT).toString());
+        ok("PUT", OLD + card, server.get(OLD + card).toString());
+        server.send("PUT", OLD + enable, "true");
+        assertThat(server.send("DELETE", OLD + card + "/imsi", "").status()).isGreaterThanOrEqualTo(400);
+
+        assertThat(server.get(NEW + card)).isEqualTo(before);
+        assertThat(before.findValue("k")).isNotNull();
+        assertThat(server.get(OLD + enable).asBoolean()).isFalse();
+        ok("PUT", NEW + card + "/status", "'active'");
+        assertThat(server.get(OLD + enable).asBoolean()).isTrue();
+    }
+
+    @Test
     void rightsAreThoseOfTheTargetsOwnPaths() {
         ok("PUT", SYSTEM + "roles/role/no-cards", """
 {'permission':[{'name':'all','action':['read','write'],'target':['acme'],'allow':['/'],'deny':['/site/sim-card']}]}""");

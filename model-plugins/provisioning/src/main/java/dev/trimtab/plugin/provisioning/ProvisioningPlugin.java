@@ -4,6 +4,7 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PickedValue;
 import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
@@ -47,6 +48,19 @@ public final class ProvisioningPlugin implements ModelPlugin {
     @Override
     public Map<Path, Set<Path>> contextPaths() {
         return WATCHED;
+    }
+
+    @Override
+    public Set<Path> pickedPaths() {
+        return Ports.PICKED;
+    }
+
+    @Override
+    public List<PickedValue> pick(TargetId target, Path leaf, String prefix, int limit, String config) {
+        return Ports.of(leaf, config)
+                .filter(port -> port.value().startsWith(prefix))
+                .limit(limit)
+                .toList();
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.trimtab.core.backup.Backups;
 import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.erasure.Erasures;
 import dev.trimtab.core.event.Events;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.ownership.Ownership;
@@ -48,6 +49,7 @@ public final class Platform {
     private final PickService picks;
     private final ChangeSets changeSets;
     private final ChangeRequests changeRequests;
+    private final Erasures erasures;
     private final Workflows workflows;
     private final List<AlarmSource> alarmSources = new CopyOnWriteArrayList<>();
 
@@ -70,8 +72,10 @@ public final class Platform {
         picks = new PickService(base.plugins());
         changeSets = new ChangeSets(store, base.transactions(), reads, base.clock());
         events = new Events(store, history, reads, targets, base.models(), changeSets, base.eventStreamsMax());
-        changeRequests = new ChangeRequests(new ChangeRequests.Services(
-                store, targets, base.models(), base.authorizer(), base.transactions(), changeSets, base.clock()));
+        var services = new ChangeRequests.Services(
+                store, targets, base.models(), base.authorizer(), base.transactions(), changeSets, base.clock());
+        changeRequests = new ChangeRequests(services);
+        erasures = new Erasures(store, services, changeRequests);
         workflows = new Workflows(
                 new WorkflowServices(
                         store,
@@ -131,6 +135,10 @@ public final class Platform {
 
     public ChangeRequests changeRequests() {
         return changeRequests;
+    }
+
+    public Erasures erasures() {
+        return erasures;
     }
 
     public Workflows workflows() {

@@ -95,6 +95,8 @@ final class CoreRoutes {
         routes.get("/", PortalPage::start);
         routes.get("/portal", PortalPage::get);
         routes.get("/portal/<path>", PortalPage::get);
+        routes.get("/manual/", ManualPage::get);
+        routes.get("/manual/<path>", ManualPage::get);
         routes.get("/openapi/ui/", ApiPage::file);
         routes.get("/openapi/ui/{file}", ApiPage::file);
     }
@@ -173,6 +175,7 @@ final class CoreRoutes {
                 "/api/v1/targets/{target}/pick-list",
                 Map.of(GET, session.known(picks::get), POST, session.known(forms::pickList)));
         routes.post("/api/v1/targets/{target}/conditions", session.known(forms::conditions));
+        routes.post("/api/v1/targets/{target}/tried-value", session.known(forms::value));
         var models = new ModelResource(services.models(), state, new Hints(services.reads()));
         var entries = new ModelEntryResource(services.models(), changes, settings);
         routes.get("/api/v1/models", session.known(models::list));
@@ -183,6 +186,7 @@ final class CoreRoutes {
                         PUT, session.conditional(entries::put),
                         DELETE, session.known(entries::delete)));
         routes.get("/api/v1/models/{model}/{version}/schema", session.known(models::schema));
+        routes.get("/api/v1/models/{model}/{version}/nodes", session.known(models::nodes));
         routes.get("/api/v1/models/{model}/{version}/yang/{module}", session.known(models::yang));
     }
 

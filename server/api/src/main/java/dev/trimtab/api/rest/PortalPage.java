@@ -84,7 +84,7 @@ final class PortalPage {
                 .header("Referrer-Policy", "same-origin")
                 .header("Cache-Control", "no-store")
                 .contentType("text/html;charset=utf-8")
-                .result(page.replace(NONCE, nonce));
+                .result(page.replace(NONCE, nonce).replace("</head>", ManualPage.link() + "</head>"));
     }
 
     private static Optional<String> read(String file) {

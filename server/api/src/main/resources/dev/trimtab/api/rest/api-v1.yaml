@@ -638,6 +638,39 @@ paths:
         - {$ref: '#/components/parameters/confirm-within'}
         - *import-backend
       responses: *write
+  /api/v1/targets/{target}/sims/import:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: importSimCards
+      tags: [targets]
+      summary: Store the SIM cards of a vendor's file in a site of Aether
+      description: >-
+        One transaction. The file is CSV, XLSX, a batch with var_Out, srsRAN's user_db.csv or subscribers of Open5GS, with at most 32 MiB and
+        100,000 cards. Each damaged row is a violation that names its line, and nothing is stored. No answer has a key.
+      parameters:
+        - {name: site, in: query, required: true, schema: {type: string, maxLength: 63}}
+        - {name: devices, in: query, description: Makes a device for each card that has none., schema: {type: boolean}}
+        - {name: group, in: query, description: 'Makes the devices, and puts those without a group into this one.', schema: {type: string, maxLength: 63}}
+        - {name: status, in: query, description: 'For new cards, and for those in stock.', schema: {type: string, enum: [active, in-stock]}}
+        - {name: Trimtab-Sim-Op, in: header, description: 'The operator''s code OP, for cards that come without OPc.', schema: {type: string, maxLength: 32}}
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        <<: *change
+        '200':
+          description: There is nothing to change; or with dry-run, what would change.
+          content: &sim-import
+            application/json: {schema: {$ref: '#/components/schemas/SimImport'}}
+        '201': {description: Committed., content: *sim-import}
+        '202': {description: Committed; a backend has not answered yet., content: *sim-import}
   /api/v1/targets/{target}/import/progress:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:
@@ -779,6 +812,58 @@ paths:
                 required: [inapplicable]
                 properties:
                   inapplicable: {type: array, items: {type: string}}
+  /api/v1/targets/{target}/tried-value:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: getValueAfter
+      tags: [data]
+      summary: Read the value that a leaf would have after some operations
+      description: With an operation `allocate` that is the next free value, even while a form is incomplete. Nothing is changed or reserved.
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+        - {$ref: '#/components/parameters/change-set'}
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: The value.
+          content:
+            application/json:
+              schema:
+                title: TriedValue
+                type: object
+                required: [value]
+                properties:
+                  value: {$ref: '#/components/schemas/Value'}
+  /api/v1/targets/{target}/connection-test:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: testConnection
+      tags: [data]
+      summary: Test whether a system answers and accepts a login
+      description: >-
+        For administrators. Only reads, and only where the real connection may: what the target's adapter-access lists, a repository of system,
+        or a backend of the target. Uncommitted changes of system count if the caller could commit them alone.
+      parameters:
+        - {name: protocol, in: query, description: What is spoken there., schema: {type: string, enum: [http, kubernetes, git, gnmi], default: http}}
+        - {name: url, in: query, description: 'The address. Not for gnmi, and a kubeconfig can give it.', schema: {type: string, maxLength: 2048}}
+        - {name: credentials, in: query, description: Their name. For kubernetes and git., schema: {type: string}}
+        - {name: backend, in: query, description: For gnmi. Without it the target's connection., schema: {type: string}}
+        - {$ref: '#/components/parameters/change-set'}
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: How it went.
+          content:
+            application/json:
+              schema:
+                title: ConnectionOutcome
+                type: object
+                required: [outcome, message]
+                properties:
+                  outcome: {type: string, enum: [ok, unclear, failed, not-tried]}
+                  message: {type: string}
   /api/v1/targets/{target}/data:
     parameters:
       - {$ref: '#/components/parameters/target'}
@@ -1941,6 +2026,45 @@ paths:
           description: The schema. Containers below the node are whole, lists are named only.
           content:
             application/json: {schema: {$ref: '#/components/schemas/NodeSchema'}}
+  /api/v1/models/{model}/{version}/nodes:
+    parameters: *model
+    get:
+      operationId: findNodes
+      tags: [models]
+      summary: Find the nodes of a model by words in their paths
+      parameters:
+        - {name: q, in: query, description: At most 10 words., schema: {type: string, maxLength: 1024}}
+        - name: kind
+          in: query
+          description: >-
+            A leaf is any that is not secret, and a value is one that is no key either. A setting is a configurable value, and a measurement
+            a number or boolean of the state. Configuration is any configurable node but a key.
+          schema: {type: string, enum: [configuration, setting, measurement, value, leaf], default: configuration}
+        - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The nodes, the upper levels first.
+          content:
+            application/json:
+              schema:
+                title: FoundNodes
+                type: object
+                required: [nodes, more]
+                properties:
+                  more: {type: boolean}
+                  nodes:
+                    type: array
+                    items:
+                      title: FoundNode
+                      type: object
+                      required: [path, description, has-members, keys]
+                      properties:
+                        path: {type: string}
+                        title: {type: string, description: Where a hint gives it one.}
+                        description: {type: string}
+                        has-members: {type: boolean}
+                        keys: {type: array, items: {type: string}, description: The paths of the keys of the lists above it.}
   /api/v1/models/{model}/{version}/yang/{module}:
     parameters:
       - name: model
@@ -2356,6 +2480,39 @@ paths:
                       required: [time, value]
                       properties:
                         time: {type: string, format: date-time}
+                        value: {type: number}
+  /api/v1/dials/{name}/preview:
+    parameters: [{name: name, in: path, required: true, description: Name of the dial., schema: {type: string}}]
+    post:
+      operationId: previewDial
+      tags: [telemetry]
+      summary: Run the query of a dial that need not be committed
+      description: For administrators. An uncommitted address of Prometheus counts if the caller could commit it alone.
+      parameters: [{$ref: '#/components/parameters/change-set'}]
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: What Prometheus answers now.
+          content:
+            application/json:
+              schema:
+                title: DialPreview
+                type: object
+                required: [query, count, series]
+                properties:
+                  query: {type: string, description: As it was sent.}
+                  count: {type: integer, description: How many series have the dial's labels.}
+                  error: {type: string}
+                  series:
+                    description: At most 10 of them.
+                    type: array
+                    items:
+                      title: PreviewedSeries
+                      type: object
+                      required: [labels, value]
+                      properties:
+                        labels: {type: string}
                         value: {type: number}
   /api/v1/approvals:
     get:
@@ -3629,6 +3786,41 @@ components:
       additionalProperties: false
       properties:
         operations: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Operation'}}
+    SimImport:
+      allOf:
+        - {$ref: '#/components/schemas/ApiChange'}
+        - type: object
+          required: [format, cards, with-keys, new-devices, new-members, dropped, notes, rows]
+          properties:
+            format: {type: string, enum: [csv, xlsx, batch, srsran, open5gs]}
+            cards: {$ref: '#/components/schemas/SimCounts'}
+            with-keys: {type: integer, description: How many cards come with keys.}
+            new-devices: {type: integer}
+            new-members: {type: integer, description: How many devices join the group.}
+            dropped: {type: array, description: The columns that are not stored., items: {type: string}}
+            notes: {type: array, description: What was converted or left as it is., items: {type: string}}
+            rows: {type: array, description: 'At most 100, the changed ones first.', items: {$ref: '#/components/schemas/SimRow'}}
+    SimCounts:
+      type: object
+      required: [new, changed, unchanged, hidden, retired]
+      properties:
+        new: {type: integer}
+        changed: {type: integer}
+        unchanged: {type: integer}
+        hidden: {type: integer, description: 'They have keys already, and only somebody with the right reveal learns whether those differ.'}
+        retired: {type: integer, description: They are left as they are.}
+    SimRow:
+      type: object
+      required: [line, sim-id, outcome, secrets, changes]
+      properties:
+        line: {type: integer}
+        sim-id: {type: string}
+        outcome: {type: string, enum: [new, changed, unchanged, hidden, retired]}
+        imsi: {type: string}
+        iccid: {type: string}
+        device: {type: string}
+        secrets: {type: array, description: Names of the secrets that the row has., items: {type: string}}
+        changes: {type: array, description: Names of the values that an existing card gets anew., items: {type: string}}
     ChangeSetSummary:
       type: object
       required: [id, title, operations, targets, created, edited, expires]

@@ -8,12 +8,16 @@ import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.plugin.aether.v2_0.Aether20Plugin;
 import dev.trimtab.plugin.fabric.FabricPlugin;
 import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
+import dev.trimtab.plugin.provisioning.ProvisioningPlugin;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,6 +94,37 @@ final class HintsTest {
     void hintsOfLifecycleNameWhatIsInTheModel() throws IOException {
         assertHintsFit(LoadedModel.load(new LifecyclePlugin().describe()), "/yang/lifecycle/1.0.0/hints.json");
         assertHintsFit(LoadedModel.load(new FabricPlugin().describe()), "/yang/fabric/1.0.0/hints.json");
+    }
+
+    @Test
+    void hintsOfTheOtherModelsCouldBeConfiguredAndLeadToNodes() throws IOException {
+        List<LoadedModel> models = List.of(
+                rest.platform.targets().require(TargetId.SYSTEM).model(),
+                LoadedModel.load(new LifecyclePlugin().describe()),
+                LoadedModel.load(new ProvisioningPlugin().describe()));
+        for (LoadedModel model : models) {
+            String name = model.id().name();
+            try (var file = HintsTest.class.getResourceAsStream("/yang/" + name + "/1.0.0/hints.json")) {
+                JsonNode all = RestFixture.JSON.readTree(file);
+                all.forEach(hint -> assertLeadsToNodes(model, ((ObjectNode) hint).put("model", name)));
+                String body = "{'hint': " + all.toString().replace("'", "\\u0027") + "}";
+                Answer tried = rest.put("/api/v1/targets/system/data?dry-run=true&path=/system/hints", body);
+                assertThat(tried.status()).as(tried.text()).isLessThan(300);
+            }
+        }
+    }
+
+    private static void assertLeadsToNodes(LoadedModel model, JsonNode hint) {
+        String own = hint.get("path").asText();
+        Stream<URI> fromLeaf = Stream.of("/pick-of", "/units-of", "/calls/credentials")
+                .map(member -> hint.at(member).asText())
+                .filter(way -> !way.isEmpty())
+                .map(way -> URI.create(own + "/").resolve(way));
+        Stream<URI> fromList = Stream.of("path", "entry-of")
+                .flatMap(member -> hint.path("guide").findValuesAsText(member).stream())
+                .map(path -> URI.create(own).resolve(path.replaceAll("\\[[^]]*]", "")));
+        Stream.concat(Stream.of(URI.create(own)), Stream.concat(fromLeaf, fromList))
+                .forEach(path -> PathResolver.schemaNode(model, Path.parse(path.toString())));
     }
 
     private static void assertHintsFit(LoadedModel model, String hints) throws IOException {

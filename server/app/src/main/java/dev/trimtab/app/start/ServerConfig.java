@@ -199,9 +199,20 @@ public record ServerConfig(
 
     /** The keys of all settings. */
     private static Set<String> keys() {
+        return definitions().keySet();
+    }
+
+    /** What the parser knows of a setting; each part is empty where it has none. */
+    record Definition(String fallback, String range) {}
+
+    /** All settings by their keys, but those of adapters. */
+    static Map<String, Definition> definitions() {
         var settings = new Settings(Map.of());
         var _ = parse(settings);
-        return settings.known;
+        Map<String, Definition> all = new TreeMap<>();
+        settings.known.forEach(key -> all.put(
+                key, new Definition(settings.defaults.getOrDefault(key, ""), settings.ranges.getOrDefault(key, ""))));
+        return all;
     }
 
     /**
@@ -281,6 +292,8 @@ public record ServerConfig(
     static final class Settings {
         private final Map<String, String> values;
         private final Set<String> known = new TreeSet<>();
+        private final Map<String, String> defaults = new TreeMap<>();
+        private final Map<String, String> ranges = new TreeMap<>();
 
         Settings(Map<String, String> values) {
             this.values = values;
@@ -288,6 +301,7 @@ public record ServerConfig(
 
         String text(String key, String fallback) {
             known.add(key);
+            defaults.put(key, fallback);
             String value = values.getOrDefault(key, fallback);
             if (value.isEmpty()) {
                 throw new StartException("setting " + key + " is empty");
@@ -329,6 +343,7 @@ public record ServerConfig(
         }
 
         int number(String key, int min, int max, int fallback) {
+            ranges.put(key, min + " to " + max);
             String text = text(key, Integer.toString(fallback));
             try {
                 int number = Integer.parseInt(text);

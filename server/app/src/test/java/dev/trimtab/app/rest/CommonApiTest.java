@@ -43,7 +43,10 @@ final class CommonApiTest {
     }
 
     private static boolean isPage(String path) {
-        return path.equals("/") || path.startsWith("/openapi/ui/") || path.startsWith("/portal");
+        return path.equals("/")
+                || path.startsWith("/openapi/ui/")
+                || path.startsWith("/portal")
+                || path.startsWith("/manual");
     }
 
     /** Other URLs of what is described, for the clients of Aether's ROC. */

@@ -55,6 +55,9 @@ final class RefusalsTest {
             Map.entry(
                     "/api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci",
                     "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry(
+                    "/api/v1/targets/acme/tried-value?path=/traffic-class[traffic-class-id=video]/qci",
+                    "{'operations': []}"),
             Map.entry("/api/v1/plans", "{'files': {'acme/traffic-class/x.yaml': 'traffic-class-id: x'}}"),
             Map.entry("/api/v1/plans/apply", "{'revisions': {'acme': 0}, 'digest': ''}"),
             Map.entry("/api/v1/users", "{'name': 'x'}"),
@@ -67,7 +70,7 @@ final class RefusalsTest {
 
     /** What needs no credentials. */
     private static final Pattern OPEN = Pattern.compile(
-            "/|/portal.*|/openapi/ui/.*|/api/v1/(health|ready|live|login|logout|oidc/.*|repositories/.*/webhook)");
+            "/|/portal.*|/manual.*|/openapi/ui/.*|/api/v1/(health|ready|live|login|logout|oidc/.*|repositories/.*/webhook)");
 
     private static RestFixture rest;
     private static Map<String, String> badTokens;
@@ -147,6 +150,10 @@ final class RefusalsTest {
         "GET,    /api/v1/targets/acme/pick-list?path=/template[template-id=gold]/default-behavior, 404, 404",
         "POST,   /api/v1/targets/acme/pick-list?path=/traffic-class[traffic-class-id=x]/qci, 200, 404",
         "POST,   /api/v1/targets/acme/conditions?path=/,           200, 404",
+        "POST,   /api/v1/targets/acme/tried-value?path=/traffic-class[traffic-class-id=video]/qci, 200, 404",
+        "POST,   /api/v1/targets/acme/connection-test,             403, 403",
+        "POST,   /api/v1/dials/absent/preview,                     403, 403",
+        "GET,    /api/v1/models/aether/2.1.0/nodes,                200, 200",
         "GET,    /api/v1/targets/acme/url?path=/site,              200, 404",
         "POST,   /api/v1/export,                                   200, 200",
         "POST,   /api/v1/plans,                                    403, 422",
@@ -167,6 +174,7 @@ final class RefusalsTest {
         "POST,   /api/v1/targets/acme/drift/correct,               403, 404",
         "POST,   /api/v1/targets/acme/drift/adopt,                 409, 404",
         "GET,    /api/v1/targets/acme/import,                      403, 404",
+        "POST,   /api/v1/targets/acme/sims/import?site=nowhere,    404, 404",
         "GET,    /api/v1/targets/acme/import/progress,             403, 404",
         "POST,   /api/v1/targets/acme/import,                      403, 404",
         "GET,    /api/v1/targets/probe/url?path=/things,           404, 404",

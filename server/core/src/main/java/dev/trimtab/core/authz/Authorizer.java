@@ -26,7 +26,8 @@ public interface Authorizer {
         if (target.equals(TargetId.SYSTEM)) {
             return new AlarmRights(this, principal).beside(decision.visibility(PolicyDecision.NOTHING));
         }
-        return decision.visibility(
+        Visibility byRights = decision.visibility(
                 root.hasSecrets() ? decide(principal, Action.REVEAL, target) : PolicyDecision.EVERYTHING);
+        return root.hasWriteOnly() ? new WithoutWriteOnly(byRights, root) : byRights;
     }
 }

@@ -41,7 +41,8 @@ public final class BackupWriter {
         }
     }
 
-    private void add(String name, InputStream in, long length) throws IOException {
+    /** Adds the first {@code length} bytes of a stream, and leaves it open. */
+    public void add(String name, InputStream in, long length) throws IOException {
         zip.putNextEntry(new ZipEntry(name));
         byte[] buffer = new byte[BUFFER_BYTES];
         for (long left = length; left > 0; ) {

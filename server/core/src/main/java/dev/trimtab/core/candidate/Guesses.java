@@ -27,7 +27,9 @@ public final class Guesses {
     /** The places of a target at which a valid command writes a value that its principal cannot compare. */
     public static List<Path> of(Authorizer authorizer, Command command, TargetId target, LoadedModel model) {
         PolicyDecision reader = authorizer.decide(command.principal(), Action.READ, target);
-        Visibility visibility = authorizer.visibility(reader, command.principal(), target, model.root());
+        Visibility visibility = authorizer
+                .visibility(reader, command.principal(), target, model.root())
+                .withWriteOnly();
         List<Path> guesses = new ArrayList<>();
         for (Operation operation : command.operations()) {
             Value value = operation.value();

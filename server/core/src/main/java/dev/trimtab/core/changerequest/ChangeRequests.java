@@ -9,6 +9,7 @@ import dev.trimtab.core.changerequest.RequestStore.Stored;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.history.VisibleChanges;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.Models;
@@ -73,6 +74,11 @@ public final class ChangeRequests {
     /** For the one feature whose authors have reviewers. */
     public void provide(Reviewers port) {
         reviewers = port;
+    }
+
+    /** Takes secrets out of all requests, also those that have ended, and gives the ids of those that had some. */
+    public List<String> erase(SecretEraser eraser, boolean dryRun) {
+        return requests.erase(eraser, dryRun);
     }
 
     public Filing filing() {

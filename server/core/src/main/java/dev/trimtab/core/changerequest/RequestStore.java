@@ -20,6 +20,7 @@ import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.store.Base;
@@ -210,6 +211,22 @@ final class RequestStore {
             return Status.OUTDATED;
         }
         return request.satisfies(request.needs()) ? Status.APPROVED : Status.WAITING;
+    }
+
+    /** Takes secrets out of the differences of all requests for approval, and gives the ids of those that had some. */
+    List<String> erase(SecretEraser eraser, boolean dryRun) {
+        List<String> ids = new ArrayList<>();
+        for (Table.Row<byte[]> row : differences.rows()) {
+            var difference =
+                    new CommittedTransaction(0, Base.UNKNOWN, Map.of(eraser.target(), Revision.NONE), row.value());
+            eraser.erase(difference).ifPresent(erased -> {
+                ids.add(row.id());
+                if (!dryRun) {
+                    store.change(List.of(row.replacement(erased.payload()))); // fails only if it was removed
+                }
+            });
+        }
+        return ids;
     }
 
     /** Adds one that its author commits. */

@@ -1,8 +1,11 @@
 package dev.trimtab.core.changeset;
 
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +51,30 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
             secrets = Map.copyOf(secrets);
         }
 
+        private Change without(SecretEraser eraser) {
+            if (!operation.target().equals(eraser.target())) {
+                return this;
+            }
+            Path path = operation.path();
+            UnaryOperator<Value> erased = value -> value instanceof Value.Json(byte[] json, boolean strict)
+                    ? new Value.Json(
+                            eraser.erase(path, new String(json, StandardCharsets.UTF_8))
+                                    .getBytes(StandardCharsets.UTF_8),
+                            strict)
+                    : value;
+            return shown(
+                    switch (operation) {
+                        case Operation.Create(var target, var _, var value) ->
+                            new Operation.Create(target, path, erased.apply(value));
+                        case Operation.Update(var target, var _, var value) ->
+                            new Operation.Update(target, path, erased.apply(value));
+                        case Operation.Replace(var target, var _, var value) ->
+                            new Operation.Replace(target, path, erased.apply(value));
+                        default -> operation;
+                    },
+                    before == null ? null : eraser.erase(path, before));
+        }
+
         /** The same as somebody may see it. */
         Change shown(Operation shownOperation, @Nullable String shownBefore) {
             return new Change(number, shownOperation, shownBefore, within, secrets);
@@ -72,6 +99,17 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
     /** As much of a comment as a title can take. */
     public static String titleOf(String comment) {
         return comment.substring(0, Math.min(comment.length(), ChangeSets.TITLE_CHARS_MAX));
+    }
+
+    /** The same with masks in the place of erased secrets. */
+    ChangeSet without(SecretEraser eraser) {
+        return new ChangeSet(
+                id,
+                title,
+                created,
+                edited,
+                next,
+                changes.stream().map(change -> change.without(eraser)).toList());
     }
 
     /** What it takes of the store. */

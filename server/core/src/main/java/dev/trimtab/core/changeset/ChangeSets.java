@@ -10,6 +10,7 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
@@ -69,6 +70,11 @@ public final class ChangeSets {
         this.editor = new ChangeSetEditor(reviews);
         this.commits = new ChangeSetCommits(drafts, reviews, transactions);
         this.submitted = new SubmittedSets(drafts, editor, clock);
+    }
+
+    /** Takes secrets out of everybody's change sets, and gives the ids of those that had some. */
+    public List<String> erase(SecretEraser eraser, boolean dryRun) {
+        return drafts.erase(eraser, dryRun);
     }
 
     public SubmittedSets submitted() {

@@ -1,6 +1,7 @@
 package dev.trimtab.core.changeset;
 
 import com.google.common.base.Suppliers;
+import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
@@ -11,6 +12,8 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +130,21 @@ final class Drafts {
      */
     boolean replace(Draft draft, byte[] next) {
         return change(RecordChange.replace(draft.record(), next));
+    }
+
+    /** Takes secrets out of the change sets of everybody, also of those that are over. Gives the ids of those that had some. */
+    List<String> erase(SecretEraser eraser, boolean dryRun) {
+        List<String> ids = new ArrayList<>();
+        for (Row<ChangeSet> row : sets.rows()) {
+            byte[] erased = ChangeSetCodec.encode(row.value().without(eraser));
+            if (!Arrays.equals(erased, ChangeSetCodec.encode(row.value()))) {
+                ids.add(id(row.id()));
+                if (!dryRun) {
+                    sets.update(row.id(), now -> now.map(set -> set.without(eraser)));
+                }
+            }
+        }
+        return ids;
     }
 
     /** Removes a draft; false if somebody else was faster. */

@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param earlier the configurations of those that are older than the target's own; one may be missing because nobody needs it
  * @param removed where the revisions of targets that are gone go on
  * @param keys the oldest first
+ * @param erasure number of the newest erasure before it; none of its configurations has what was erased until then
  */
 public record Checkpoint(
         long transaction,
@@ -25,7 +26,8 @@ public record Checkpoint(
         Map<TargetId, Set<Revision>> held,
         List<SavedTarget> earlier,
         Map<TargetId, Base> removed,
-        List<UsedKey> keys) {
+        List<UsedKey> keys,
+        long erasure) {
     public Checkpoint {
         targets = List.copyOf(targets);
         held = Map.copyOf(held);

@@ -3,7 +3,10 @@ package dev.trimtab.core.checkpoint;
 import dev.trimtab.core.backup.BackupPart;
 import dev.trimtab.core.backup.BackupWriter;
 import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.store.Erasure;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.schema.Instance;
@@ -11,11 +14,13 @@ import dev.trimtab.engine.schema.LoadedModel;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,6 +59,8 @@ public final class CheckpointFolder implements BackupPart {
     /** The store refuses changes when there is less room than this. */
     private static final long ROOM_LEFT_MIN = 160 << 20;
 
+    private static final Duration ERASURE_WAIT = Duration.ofMinutes(1);
+
     private static final String PURPOSE = "checkpoint";
 
     private final Path folder;
@@ -64,6 +72,10 @@ public final class CheckpointFolder implements BackupPart {
 
     private long first;
     private long newest;
+
+    /** Number of the erasure that the newest checkpoint comes after. Those from before it are not kept. */
+    private volatile long erasure;
+
     private final List<Set<String>> inBackups = new ArrayList<>();
 
     /** @param folder is made when the first checkpoint is written */
@@ -110,9 +122,40 @@ public final class CheckpointFolder implements BackupPart {
                 deleteAllBut(before);
             }
         }
-        earlier = files;
+        earlier = checkpoint.erasure() == erasure ? files : Map.of();
         files = written;
+        erasure = checkpoint.erasure();
+        notifyAll();
         clean(checkpoint.transaction());
+    }
+
+    /** Number of the newest erasure whose secrets no checkpoint has. Does not wait for one that is being written. */
+    public long erasure() {
+        return erasure;
+    }
+
+    /** The first part of a backup: it waits until no checkpoint has secrets that were erased in the store. */
+    public BackupPart afterErasures(RecordStore store) {
+        return () -> {
+            awaitErasure(Erasure.Latest.of(store).number());
+            return _ -> {};
+        };
+    }
+
+    private synchronized void awaitErasure(long number) throws InterruptedIOException {
+        long end = System.nanoTime() + ERASURE_WAIT.toNanos();
+        while (erasure < number) {
+            long left = end - System.nanoTime();
+            if (left <= 0) {
+                throw new Failure.Unavailable("a checkpoint without the erased secrets", ERASURE_WAIT).asException();
+            }
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the backup was given up");
+            }
+        }
     }
 
     /** About as much as the last checkpoint took is needed. */
@@ -195,8 +238,17 @@ public final class CheckpointFolder implements BackupPart {
         while (kept.size() > KEPT) {
             kept.pollFirstEntry();
         }
+        if (erasure > 0) {
+            kept.headMap(last, false).values().removeIf(this::isBeforeErasure);
+        }
         first = kept.size() == KEPT ? kept.firstKey() : 0;
         return kept;
+    }
+
+    private boolean isBeforeErasure(Path file) {
+        return read(file)
+                .filter(manifest -> manifest.checkpoint().erasure() >= erasure)
+                .isEmpty();
     }
 
     /**
@@ -209,6 +261,7 @@ public final class CheckpointFolder implements BackupPart {
             Manifest manifest = read(file).orElse(null);
             if (manifest != null && belongs.test(manifest.checkpoint()) && isWhole(manifest)) {
                 files = manifest.files();
+                erasure = manifest.checkpoint().erasure();
                 long transaction = manifest.checkpoint().transaction();
                 earlier = Optional.ofNullable(kept(transaction).lowerEntry(transaction))
                         .flatMap(before -> read(before.getValue()))

@@ -43,6 +43,7 @@ record Manifest(Checkpoint checkpoint, Map<SavedTarget, TreeFile> files) {
             to.writeUTF(key.digest());
             to.writeLong(key.transaction());
         });
+        out.writeLong(checkpoint.erasure());
         var file = new ByteArrayOutputStream();
         new DataOutputStream(file).writeLong(crc(fields.toByteArray()));
         fields.writeTo(file);
@@ -85,7 +86,8 @@ record Manifest(Checkpoint checkpoint, Map<SavedTarget, TreeFile> files) {
                 StoreFormat.readList(in, from -> read(from, files)),
                 StoreFormat.readBases(in),
                 StoreFormat.readList(
-                        in, from -> new UsedKey(from.readUTF(), from.readUTF(), from.readUTF(), from.readLong())));
+                        in, from -> new UsedKey(from.readUTF(), from.readUTF(), from.readUTF(), from.readLong())),
+                in.available() > 0 ? in.readLong() : 0); // format 3 ends before it
         return new Manifest(checkpoint, files);
     }
 

@@ -5,9 +5,11 @@ import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.checkpoint.Checkpoint;
 import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.checkpoint.SavedTarget;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Erasure;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
@@ -15,6 +17,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,6 +46,9 @@ final class Checkpoints {
     /** Large configurations take long to write: of all transactions at most one in so many falls into that time. */
     private static final int PAUSE = 5;
 
+    /** After a checkpoint for an erasure has failed. */
+    private static final Duration RETRY = Duration.ofSeconds(30);
+
     private final CheckpointFolder folder;
     private final ConfigStore store;
     private final Supplier<Collection<TargetSnapshot>> held;
@@ -58,6 +64,12 @@ final class Checkpoints {
 
     private long saved;
     private long next;
+
+    private long triedErasure;
+    private long begun;
+
+    /** Whether the last one replaces all before it. The next follows at once then, in case that one is damaged. */
+    private boolean isAlone;
 
     /**
      * Nothing is saved yet.
@@ -89,14 +101,33 @@ final class Checkpoints {
         passed += 1 + committed.payload().length / BYTES_OF_ONE;
     }
 
+    /** Notes the checkpoint that the trees began with. */
+    void begunWith(Checkpoint checkpoint) {
+        transaction = checkpoint.transaction();
+        id = checkpoint.id();
+    }
+
     /** Looks whether it is time for the next one. */
     void look() {
         if (next == Long.MAX_VALUE && writing.isDone()) {
-            next = saved + Math.max(folder.every(), PAUSE * (passed - saved));
+            next = saved + (isAlone ? 1 : Math.max(folder.every(), PAUSE * (passed - saved)));
         }
-        if (passed >= next && isComplete()) {
+        if ((passed >= next || followsErasure()) && isComplete()) {
             begin();
         }
+    }
+
+    /** Whether the saved ones have erased secrets, and one without them can be written now. */
+    private boolean followsErasure() {
+        return writing.isDone()
+                && knownErasure() > folder.erasure()
+                && (knownErasure() > triedErasure || System.nanoTime() - begun > RETRY.toNanos());
+    }
+
+    /** Number of the newest erasure that the trees are known to come after. */
+    private long knownErasure() {
+        Erasure.Latest latest = Erasure.Latest.of(store);
+        return latest.after() <= transaction ? latest.number() : folder.erasure();
     }
 
     /** A checkpoint would lack the targets that wait for their model, and replace the files that they are yet to be read from. */
@@ -110,8 +141,18 @@ final class Checkpoints {
             TargetSnapshot snapshot = targets.require(tree.target()).snapshot();
             snapshots.put(saved(snapshot, tree.committed().base()), snapshot);
         }
+        triedErasure = knownErasure();
+        isAlone = triedErasure > folder.erasure();
+        begun = System.nanoTime();
         var checkpoint = new Checkpoint(
-                transaction, id, List.copyOf(snapshots.keySet()), Map.of(), List.of(), trees.removed(), keys.all());
+                transaction,
+                id,
+                List.copyOf(snapshots.keySet()),
+                Map.of(),
+                List.of(),
+                trees.removed(),
+                keys.all(),
+                triedErasure);
         Set<ModelId> served =
                 models.all().stream().map(model -> model.model().id()).collect(Collectors.toUnmodifiableSet());
         var done = new CompletableFuture<Void>();
@@ -168,7 +209,7 @@ final class Checkpoints {
             Revision newer = present.getOrDefault(snapshot.target(), Revision.NONE);
             if (!served.contains(snapshot.model().id())) {
                 known.getOrDefault(snapshot.target(), new HashSet<>()).remove(snapshot.revision());
-            } else if (snapshot.revision().compareTo(newer) < 0) {
+            } else if (snapshot.revision().compareTo(newer) < 0 && !mayHaveErased(snapshot)) {
                 SavedTarget saved = saved(snapshot, new Base(snapshot.revision(), Base.UNKNOWN));
                 earlier.add(saved);
                 snapshots.put(saved, snapshot);
@@ -181,7 +222,17 @@ final class Checkpoints {
                 known,
                 earlier,
                 checkpoint.removed(),
-                checkpoint.keys());
+                checkpoint.keys(),
+                checkpoint.erasure());
+    }
+
+    /** An erasure waits for the backends that a target has, but not for those that it had once. */
+    private boolean mayHaveErased(TargetSnapshot earlier) {
+        Map<BackendId, Set<Revision>> now = store.held();
+        return earlier.transaction() < Erasure.Latest.of(store).after()
+                && targets.backends(earlier.target()).stream()
+                        .noneMatch(name -> now.getOrDefault(new BackendId(earlier.target(), name), Set.of())
+                                .contains(earlier.revision()));
     }
 
     /** Saves what the next start would have to replay, and waits for it. */

@@ -109,6 +109,7 @@ final class LogFollower {
             followed = checkpoint.transaction();
         });
         checkpoints = new Checkpoints(folder, store, held, trees, targets, catalogs.models(), keys);
+        newest.ifPresent(checkpoints::begunWith);
     }
 
     /**
@@ -203,10 +204,7 @@ final class LogFollower {
                 }
             }
         }
-        showLoaded();
-        if (checkpoints != null) {
-            checkpoints.look();
-        }
+        settle();
         return isExpected;
     }
 
@@ -217,13 +215,17 @@ final class LogFollower {
             looked = last; // a transaction that does not apply is told once, not at each look
             follow();
         } else {
-            showLoaded();
+            settle();
         }
     }
 
-    private void showLoaded() {
+    /** Shows the targets whose models are loaded by now, and saves a checkpoint if one is due. */
+    private void settle() {
         models.finish();
         late.showLoaded();
+        if (checkpoints != null) {
+            checkpoints.look();
+        }
     }
 
     private void replay(Transaction transaction, UUID append) {

@@ -48,7 +48,10 @@ final class CredentialList {
     }
 
     static CredentialList committed(Targets targets) {
-        TargetView system = targets.require(TargetId.SYSTEM);
+        return of(targets.require(TargetId.SYSTEM));
+    }
+
+    static CredentialList of(TargetView system) {
         return new CredentialList(
                 system.model(),
                 system.snapshot().read(YangInstanceIdentifier.of()).orElse(null));

@@ -4,7 +4,9 @@ import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,10 +25,15 @@ public final class ServerCredentials implements CredentialSource {
     /** Stored ones are as they are now, and stay so: their CA certificate and their secrets belong together. */
     @Override
     public Credentials named(String name) {
+        return named(name, targets.require(TargetId.SYSTEM));
+    }
+
+    /** As they are in this configuration of {@code system}, which need not be committed. */
+    public Credentials named(String name, TargetView system) {
         if (Credentials.hasFolder(folders, name)) {
             return Credentials.in(folders.resolve(name));
         }
-        return CredentialList.committed(targets)
+        return CredentialList.of(system)
                 .text(name)
                 .map(text -> Credentials.of(name, CredentialList.files(text)))
                 .orElseThrow(() -> new CredentialsException("the server's folder of credentials has no folder '" + name

@@ -35,6 +35,11 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  */
 public record VisibleTarget(TargetView view, Visibility visibility) {
 
+    /** See {@link Visibility#withWriteOnly}. */
+    public VisibleTarget withWriteOnly() {
+        return new VisibleTarget(view, visibility.withWriteOnly());
+    }
+
     public LoadedModel model() {
         return view.model();
     }

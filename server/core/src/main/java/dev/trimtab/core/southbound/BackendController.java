@@ -103,6 +103,10 @@ final class BackendController implements Controller {
         return backlog;
     }
 
+    String progress() {
+        return report.progress();
+    }
+
     boolean isConnected() {
         return report.isConnected();
     }

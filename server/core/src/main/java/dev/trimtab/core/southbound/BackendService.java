@@ -13,7 +13,6 @@ import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
@@ -101,8 +100,7 @@ public final class BackendService {
     public List<BackendPreview> previews(Principal principal, TargetId target, TargetChange change, boolean isUndo) {
         boolean seesAll = backends.drives(target)
                 && reads.find(principal, Action.READ, target)
-                        .filter(visible -> visible.visibility().equals(Visibility.ALL)
-                                || visible.visibility().equals(Visibility.MASKED))
+                        .filter(visible -> visible.visibility().isUniform())
                         .isPresent();
         return seesAll && !change.edits().isEmpty() ? backends.previews(target, change, isUndo) : List.of();
     }

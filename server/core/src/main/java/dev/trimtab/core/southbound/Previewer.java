@@ -24,10 +24,7 @@ record Previewer(String name, Backend backend, SentRevisions held, Numbering rev
 
     /** @param change of a dry run; its edits build on the revision before its own */
     List<BackendPreview> of(TargetChange change, SchemaNode root, boolean isUndo) {
-        if (root.hasSecrets()
-                && change.edits().stream()
-                        .anyMatch(edit ->
-                                edit instanceof Edit.Put put && put.json().contains(Mask.JSON))) {
+        if (root.hasReadableSecrets() && change.edits().stream().anyMatch(edit -> hidesSecret(edit, root))) {
             return unknown("the change has secrets that you may not see");
         }
         if (held.confirmed()
@@ -56,6 +53,15 @@ record Previewer(String name, Backend backend, SentRevisions held, Numbering rev
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return unknown(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Nobody sees a write-only value, so adapters take the mask in its place. */
+    private static boolean hidesSecret(Edit edit, SchemaNode root) {
+        return edit instanceof Edit.Put put
+                && put.json().contains(Mask.JSON)
+                && root.descendant(put.path())
+                        .map(SchemaNode::hasReadableSecrets)
+                        .orElse(true);
     }
 
     private List<BackendPreview> unknown(String reason) {

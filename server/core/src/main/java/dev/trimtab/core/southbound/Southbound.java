@@ -320,7 +320,14 @@ public final class Southbound implements Backends, AutoCloseable {
 
     @Override
     public String progress(long index, TargetId target) {
-        return outcomes.progress(index, target);
+        String noted = outcomes.progress(index, target);
+        return noted.isEmpty()
+                ? backends(target).stream()
+                        .map(BackendController::progress)
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElse("")
+                : noted;
     }
 
     @Override

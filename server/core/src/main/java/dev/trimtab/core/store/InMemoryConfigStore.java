@@ -86,6 +86,19 @@ final class InMemoryConfigStore implements ConfigStore {
     }
 
     @Override
+    public void erase(Eraser eraser, List<Long> indexes) {
+
+        synchronized (state) {
+            indexes.forEach(index -> log.computeIfPresent(
+                    index,
+                    (_, logged) -> eraser.erase(logged.transaction())
+                            .map(erased -> new LoggedTransaction(erased, logged.earlier()))
+                            .orElse(logged)));
+            state.noteErasure();
+        }
+    }
+
+    @Override
     public void record(List<TargetResult> results) {
         synchronized (state) {
             results.forEach(state::record);

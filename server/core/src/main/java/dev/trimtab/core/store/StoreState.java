@@ -1,6 +1,7 @@
 package dev.trimtab.core.store;
 
 import com.google.common.collect.Maps;
+import com.google.common.primitives.Longs;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.DataInput;
@@ -111,6 +112,12 @@ public final class StoreState {
     public long newest(TargetId target) {
         Trail trail = trails.get(target);
         return trail == null ? 0 : trail.newest();
+    }
+
+    /** Notes that secrets were erased; see {@link Erasure.Latest}. */
+    public void noteErasure() {
+        byte[] after = Longs.toByteArray(lastIndex);
+        records.change(List.of(RecordChange.create(Erasure.RECORD, after)));
     }
 
     public void record(TargetResult result) {

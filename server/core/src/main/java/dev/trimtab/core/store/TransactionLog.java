@@ -83,6 +83,15 @@ public interface TransactionLog {
      */
     Watch watch(Runnable wakeUp);
 
+    /**
+     * Takes secrets out of committed transactions, on every node. Durable on return. After a failure it may be done in part; do it again.
+     *
+     * @param indexes the transactions that have them. A node that keeps older ones than this one looks at all of those too
+     * @throws dev.trimtab.engine.failure.FailureException as {@link #commit}, and with {@code FailedPrecondition} while a node is of a
+     *     release that cannot erase
+     */
+    void erase(Eraser eraser, List<Long> indexes);
+
     /** Ends a watch when closed; a second close does nothing. */
     interface Watch extends AutoCloseable {
         @Override

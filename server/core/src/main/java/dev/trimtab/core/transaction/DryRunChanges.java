@@ -63,7 +63,9 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
             Principal principal, TargetSnapshot present, List<Operation> operations, @Nullable TargetChange seen) {
         LoadedModel model = present.model();
         PolicyDecision reader = authorizer.decide(principal, Action.READ, present.target());
-        Visibility visibility = authorizer.visibility(reader, principal, present.target(), model.root());
+        Visibility visibility = authorizer
+                .visibility(reader, principal, present.target(), model.root())
+                .withWriteOnly();
         if (visibility.equals(Visibility.ALL) || (seen != null && !seen.model().equals(model.id()))) {
             return Optional.empty();
         }

@@ -15,6 +15,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
@@ -23,6 +24,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.KeptAnnotations;
+import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -56,6 +58,7 @@ final class Rollback {
     private final List<Operation> operations = new ArrayList<>();
     private final Map<TargetId, Revision> expected = new HashMap<>();
     private final List<Place> conflicts = new ArrayList<>();
+    private final List<Place> erased = new ArrayList<>();
 
     private Rollback(Transaction transaction, Targets targets) {
         this.transaction = transaction;
@@ -98,12 +101,22 @@ final class Rollback {
     }
 
     /**
-     * Refuses to undo what has changed since.
+     * Refuses to undo what has changed since, or needs secrets that were erased.
      *
      * @param named the places that may be named; the others are in the way all the same
      * @throws FailureException with {@code FailedPrecondition} and every place
      */
     void requireNoConflict(Predicate<Place> named) {
+        if (!erased.isEmpty()) {
+            List<Place> places = erased.stream().filter(named).toList();
+            throw new Failure.FailedPrecondition(
+                            "transaction " + transaction.index()
+                                    + " removed or replaced secrets that were erased for good since"
+                                    + (places.isEmpty() ? "" : ", such as " + text(places.getFirst()))
+                                    + "; an undo cannot bring them back",
+                            places)
+                    .asException();
+        }
         if (conflicts.isEmpty()) {
             return;
         }
@@ -150,6 +163,7 @@ final class Rollback {
             conflicts.add(new Place(target, Path.ROOT));
             return;
         }
+        change.edits().forEach(edit -> findErased(edit, present));
         change.edits().stream()
                 .filter(edit -> !isStillAsLeft(edit, present))
                 .forEach(edit -> conflicts.add(new Place(target, edit.path())));
@@ -158,6 +172,18 @@ final class Rollback {
         Stream<Edit> puts = change.edits().reversed().stream().filter(Edit.Put.class::isInstance);
         Stream<Edit> deletes = change.edits().stream().filter(Edit.Delete.class::isInstance);
         undo(target, Stream.concat(puts, deletes), Optional.of(present));
+    }
+
+    /** The log has a mask only where a secret was erased. */
+    private void findErased(Edit edit, TargetSnapshot present) {
+        String before = edit.before();
+        if (before != null && before.contains(Mask.JSON)) {
+            Instance at = PathResolver.logged(present.model(), edit.path());
+            SecretLeaves.in(at, TreeEdits.decode(present.model(), at, before)).stream()
+                    .filter(secret -> Mask.isIn(secret.node()))
+                    .forEach(secret -> erased.add(
+                            new Place(present.target(), secret.instance().path())));
+        }
     }
 
     /** Annotations come back after their nodes, which lose them when they are replaced. */

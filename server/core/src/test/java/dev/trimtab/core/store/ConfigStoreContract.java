@@ -6,8 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.SecretEraser;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -22,6 +31,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,6 +76,38 @@ public interface ConfigStoreContract {
 
     static String text(CommittedTransaction transaction) {
         return new String(transaction.payload(), UTF_8);
+    }
+
+    @Test
+    default void erasureMasksTheNamedSecretsAndTheLogGoesOn() {
+        var model = new ModelId("safe", "1.0.0");
+        for (int i = 0; i < 3; i++) {
+            var change = new TargetChange(
+                    model,
+                    Revision.NONE,
+                    List.of(new Edit.Put(Path.parse("/box[n=" + i % 2 + "]/pin"), "\"pin-" + i + "\"", null)));
+            store().commit(List.of(append(
+                    LEAF_1,
+                    i,
+                    TransactionCodec.encode(
+                            new Transaction(0, NOON, "a", "", IdempotencyKey.NONE, Map.of(LEAF_1, change))))));
+        }
+        List<Path> places = IntStream.range(0, 3000)
+                .mapToObj(n -> Path.parse("/box[n=" + 2 * n + "]"))
+                .toList();
+
+        store().erase(
+                        new SecretEraser(new Erasure(LEAF_1, model, places, Map.of("/box/pin", Mask.JSON), 3)),
+                        List.of(1L, 3L));
+        store().commit(List.of(append(LEAF_1, 3, "next")));
+
+        assertThat(store().read(1, 10).stream().map(ConfigStoreContract::text).collect(Collectors.joining()))
+                .contains("pin-1", Mask.JSON, "next")
+                .doesNotContain("pin-0", "pin-2");
+        assertThat(store().before(LEAF_1, Long.MAX_VALUE, 10))
+                .extracting(CommittedTransaction::index)
+                .containsExactly(4L, 3L, 2L, 1L);
+        assertThat(Erasure.Latest.of(store()).after()).isEqualTo(3);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Eraser;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.Failure;
@@ -43,6 +44,11 @@ final class LateStore implements ConfigStore {
             store.commit(late);
             late = List.of();
         }
+    }
+
+    @Override
+    public void erase(Eraser eraser, List<Long> indexes) {
+        store.erase(eraser, indexes);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.json;
 
+import com.fasterxml.jackson.core.ErrorReportConfiguration;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
@@ -31,6 +32,9 @@ public final class JsonReader {
 
     /** The library bounds what is skipped, one level later: where it can, the reader itself says which node is too deep. */
     private static final JsonFactory JSON = new JsonFactoryBuilder()
+            .errorReportConfiguration(ErrorReportConfiguration.builder()
+                    .maxErrorTokenLength(4) // it may be a secret that lacks its quotes
+                    .build())
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(LEVELS_MAX + 1)
                     .maxStringLength(Integer.MAX_VALUE)

@@ -74,7 +74,7 @@ public final class JsonWriter {
      * its path is that of the schema, without keys. Only the root is written with annotations.
      */
     public static byte[] write(SchemaNode schema, NormalizedNode node, Options options, Visibility visible) {
-        @Nullable Path path = TreeWalk.isAll(visible) ? null : schema.path();
+        @Nullable Path path = visible.isUniform() ? null : schema.path();
         var at = new WalkPlace(Existence.UNCONDITIONAL, path, null, annotated(schema, node, options));
         return bytes(schema, at, node, options, visible);
     }

@@ -28,13 +28,8 @@ final class TreeWalk {
     TreeWalk(JsonWriter.Options options, Visibility visible, TreeSink sink) {
         this.options = options;
         this.visible = visible;
-        this.everything = isAll(visible);
+        this.everything = visible.isUniform();
         this.sink = sink;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // the two that need not be asked
-    static boolean isAll(Visibility visible) {
-        return visible == Visibility.ALL || visible == Visibility.MASKED;
     }
 
     private boolean hidden(@Nullable Path path) {
@@ -43,7 +38,7 @@ final class TreeWalk {
 
     /** The place a walk for this visibility begins at. */
     static WalkPlace begin(Instance at, Existence existence, Visibility visible) {
-        return WalkPlace.of(at, existence, !isAll(visible));
+        return WalkPlace.of(at, existence, !visible.isUniform());
     }
 
     /**

@@ -66,4 +66,14 @@ public interface Visibility {
             }
         };
     }
+
+    /** Whether everything is visible, and all secrets are treated alike, so that no path has to be asked for. */
+    default boolean isUniform() {
+        return equals(ALL) || equals(MASKED);
+    }
+
+    /** With the write-only secrets that the reader's rights cover. For code that seals or compares them, and shows none. */
+    default Visibility withWriteOnly() {
+        return this;
+    }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
@@ -41,6 +42,9 @@ final class LeafTexts {
     }
 
     private static String text(SchemaNode schema, Value value) {
+        if (schema.isSecret() && value.equals(Mask.VALUE)) {
+            return Mask.TEXT;
+        }
         return switch (value) {
             case Value.Sequence(var elements) ->
                 elements.stream().map(element -> text(schema, element)).collect(Collectors.joining(" "));

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.migration;
 
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.migration.Conversions.Converted;
 import dev.trimtab.engine.migration.Destinations.LeafPlace;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -70,6 +71,11 @@ final class Values {
     }
 
     private void put(SchemaNode old, NormalizedNode node, Path path, Goal goal) {
+        if (isMasked(old, node)) {
+            putMask(path, goal);
+            return;
+        }
+
         if (node instanceof LeafSetNode<?> values) {
             putLeafList(old, values, path, goal);
             return;
@@ -78,6 +84,20 @@ final class Values {
         switch (converted(old, node.body(), goal)) {
             case Converted.Fit fit -> putLeaf(node.body(), before, fit, path, goal);
             case Converted.Unfit(String reason) -> lost(path, before, unfit(reason));
+        }
+    }
+
+    /** A tree that is shown to somebody has the mask in the place of the secrets that they may not read. */
+    private static boolean isMasked(SchemaNode old, NormalizedNode node) {
+        return old.isSecret() && Mask.isIn(node);
+    }
+
+    private void putMask(Path path, Goal goal) {
+        SchemaNode leaf = goal.leaf();
+        if (leaf.isSecret()) {
+            goal.draft().put(leaf, leaf.kind() == Kind.LEAF_LIST ? List.of(Mask.KEPT) : Mask.KEPT);
+        } else {
+            lost(path, Mask.TEXT, "the value is secret");
         }
     }
 
@@ -138,6 +158,9 @@ final class Values {
     }
 
     private static List<String> texts(SchemaNode old, NormalizedNode node) {
+        if (isMasked(old, node)) {
+            return List.of(Mask.TEXT);
+        }
         return switch (old.kind()) {
             case LEAF -> List.of(old.type().canonical(node.body()));
             case LEAF_LIST ->

@@ -52,6 +52,8 @@ public final class SchemaNode {
     private boolean stateBelow;
     private boolean mergesInParts;
     private boolean secretsBelow;
+    private boolean writeOnlyBelow;
+    private boolean readableSecretsBelow;
     private boolean canonicalFormsBelow;
     private boolean key;
     private int index;
@@ -87,6 +89,10 @@ public final class SchemaNode {
         defaultsBelow = config() && (!defaults().isEmpty() || children.stream().anyMatch(SchemaNode::passesDefaultsUp));
         stateBelow = !config() || children.stream().anyMatch(child -> child.stateBelow);
         secretsBelow = isSecret() || children.stream().anyMatch(child -> child.secretsBelow);
+        boolean isWriteOnly = isSecret() && facts.effective() != null && SecretMark.isWriteOnly(facts.effective());
+        writeOnlyBelow = isWriteOnly || children.stream().anyMatch(child -> child.writeOnlyBelow);
+        readableSecretsBelow =
+                (isSecret() && !isWriteOnly) || children.stream().anyMatch(child -> child.readableSecretsBelow);
         canonicalFormsBelow = children.stream().anyMatch(SchemaNode::hasCanonicalForms);
         mergesInParts = kind() == Kind.LEAF_LIST
                 || (kind() == Kind.LIST && orderedByUser() && !keys().isEmpty())
@@ -357,6 +363,16 @@ public final class SchemaNode {
     /** Whether its value, or that of every leaf below it but the keys, is for those who may read secrets. */
     public boolean isSecret() {
         return facts.secret();
+    }
+
+    /** Whether this node or one below it is a secret that no right reveals. */
+    public boolean hasWriteOnly() {
+        return writeOnlyBelow;
+    }
+
+    /** Whether this node or one below it is a secret that is not write-only. */
+    public boolean hasReadableSecrets() {
+        return readableSecretsBelow;
     }
 
     /** Whether this node or one below it is secret. */

@@ -1,8 +1,7 @@
 package dev.trimtab.engine.schema;
 
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.common.QName;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.common.XMLNamespace;
 import org.opendaylight.yangtools.yang.model.api.DataSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.EffectiveStatementEquivalent;
@@ -15,15 +14,22 @@ import org.opendaylight.yangtools.yang.model.api.meta.DeclaredStatement;
 final class SecretMark {
     private record Mark(XMLNamespace namespace, String name) {}
 
+    private static final Mark WRITE_ONLY = new Mark(XMLNamespace.of(OwnExtensions.NAMESPACE), "write-only");
+
     private static final Set<Mark> MARKS = Set.of(
+            WRITE_ONLY,
             new Mark(XMLNamespace.of(OwnExtensions.NAMESPACE), "secret"),
             new Mark(XMLNamespace.of("urn:ietf:params:xml:ns:yang:ietf-netconf-acm"), "default-deny-all"));
 
     private SecretMark() {}
 
     static boolean isOn(DataSchemaNode node) {
-        return node instanceof EffectiveStatementEquivalent<?> equivalent
-                && isIn(equivalent.asEffectiveStatement().getDeclared());
+        return marks(node).anyMatch(MARKS::contains);
+    }
+
+    /** Whether it has {@code trimtab-extensions:write-only}: a secret that no right reveals. */
+    static boolean isWriteOnly(DataSchemaNode node) {
+        return marks(node).anyMatch(WRITE_ONLY::equals);
     }
 
     /** Whether the choice or the case is marked. */
@@ -32,14 +38,14 @@ final class SecretMark {
     }
 
     /** What the parser does not know by itself is only in the declared statements. */
-    private static boolean isIn(@Nullable DeclaredStatement<?> declared) {
-        return declared != null
-                && declared.declaredSubstatements().stream()
+    private static Stream<Mark> marks(DataSchemaNode node) {
+        DeclaredStatement<?> declared = node instanceof EffectiveStatementEquivalent<?> equivalent
+                ? equivalent.asEffectiveStatement().getDeclared()
+                : null;
+        return declared == null
+                ? Stream.empty()
+                : declared.declaredSubstatements().stream()
                         .map(each -> each.statementDefinition().getStatementName())
-                        .anyMatch(SecretMark::isMark);
-    }
-
-    private static boolean isMark(QName statement) {
-        return MARKS.contains(new Mark(statement.getNamespace(), statement.getLocalName()));
+                        .map(name -> new Mark(name.getNamespace(), name.getLocalName()));
     }
 }

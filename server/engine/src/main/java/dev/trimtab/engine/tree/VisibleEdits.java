@@ -40,6 +40,9 @@ public final class VisibleEdits {
             return Optional.empty();
         }
         Instance at = PathResolver.logged(model, path);
+        if (visibility.isUniform() && !at.schema().hasSecrets()) {
+            return Optional.of(edit);
+        }
         String before = cut(at, edit.before());
         String after = edit instanceof Edit.Put put ? cut(at, put.json()) : null;
         if (after == null) {

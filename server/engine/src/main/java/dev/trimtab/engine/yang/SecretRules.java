@@ -3,7 +3,7 @@ package dev.trimtab.engine.yang;
 import java.util.List;
 import java.util.Set;
 
-/** Our extension {@code secret} stands only where it has an effect: elsewhere its author would think that a value is hidden which is not. */
+/** Our extensions {@code secret} and {@code write-only} stand only where they have an effect: elsewhere the author would think that a value is hidden which is not. */
 final class SecretRules {
     private static final Set<String> PLACES =
             Set.of("leaf", "leaf-list", "container", "list", "choice", "case", "anydata", "anyxml");
@@ -12,17 +12,21 @@ final class SecretRules {
 
     static void check(Node node, List<Fault> faults) {
         Node parent = node.parent();
-        if (parent != null
-                && isMark(node)
-                && !PLACES.contains(parent.statement().keyword().identifier())) {
+        String place = parent == null ? "" : parent.statement().keyword().identifier();
+        if (parent != null && isMark(node, "secret") && !PLACES.contains(place)) {
             faults.add(node.fault(
                     "would hide nothing here; put it into a leaf, leaf-list, container, list, choice or case"));
+        } else if (parent != null
+                && isMark(node, "write-only")
+                && !place.equals("leaf")
+                && !place.equals("leaf-list")) {
+            faults.add(node.fault("has no effect here; put it into a leaf or leaf-list"));
         }
     }
 
-    private static boolean isMark(Node node) {
+    private static boolean isMark(Node node, String name) {
         var keyword = node.statement().keyword();
-        return keyword.identifier().equals("secret")
+        return keyword.identifier().equals(name)
                 && node.source().imports().stream()
                         .anyMatch(module -> module.name().equals("trimtab-extensions")
                                 && module.prefix().equals(keyword.prefix()));

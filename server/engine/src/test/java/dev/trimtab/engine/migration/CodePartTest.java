@@ -38,6 +38,19 @@ class CodePartTest {
     }
 
     @Test
+    void maskOfASecretStaysAMaskOrIsLost() {
+        String secret = "{ type string { pattern '[0-9]+'; } tt:secret; }";
+        String head = "import trimtab-extensions { prefix tt; } leaf stays " + secret;
+        var masked = Versions.of(
+                head + " leaf goes " + secret + " leaf opens " + secret, head + " leaf opens { type string; }");
+
+        assertThat(masked.migrate("{'m:stays':'(secret)','m:goes':'(secret)','m:opens':'(secret)'}"))
+                .hasSize(3)
+                .first()
+                .isEqualTo("{'m:stays':'(secret)'}");
+    }
+
+    @Test
     void whatCodeAccountsForIsAsItSays() {
         var note = MigrationNote.lost(Path.parse("/b"), "2", "a says it all");
 

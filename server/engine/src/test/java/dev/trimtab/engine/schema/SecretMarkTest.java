@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,8 +60,19 @@ class SecretMarkTest {
         assertThat(root.hasSecrets()).isEqualTo(!nodes.contains("deny-write") && nodes.contains(":"));
     }
 
+    @Test
+    void writeOnlyIsASecretOfSingleLeaves() {
+        SchemaNode root = root("leaf a { type string; tt:write-only; } leaf b { type string; tt:secret; }");
+
+        assertThat(child(root, "a")).matches(a -> a.isSecret() && a.hasWriteOnly() && !a.hasReadableSecrets());
+        assertThat(child(root, "b")).matches(b -> !b.hasWriteOnly() && b.hasReadableSecrets());
+        assertThatExceptionOfType(ModelLoadException.class)
+                .isThrownBy(() -> root("container c { tt:write-only; leaf a { type string; } }"))
+                .withMessageContaining("put it into a leaf");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"tt:secret", "nacm:default-deny-all"})
+    @ValueSource(strings = {"tt:secret", "tt:write-only", "nacm:default-deny-all"})
     void keyCannotBeSecretItself(String mark) {
         assertThatExceptionOfType(ModelLoadException.class)
                 .isThrownBy(() -> root("list c { key k; leaf k { type string; " + mark + "; } }"))

@@ -370,6 +370,12 @@ final class GnmiBackend implements Backend {
     static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
         Status status = e.getStatus();
         String reason = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
+        Metadata trailers = e.getTrailers();
+        if (status.getCode() == Status.Code.UNAVAILABLE
+                && trailers != null
+                && SetExtension.REFUSAL_UNFINISHED.equals(trailers.get(REFUSAL))) {
+            return BackendUnavailableException.unfinished(reason);
+        }
         return switch (status.getCode()) {
             case INVALID_ARGUMENT,
                     NOT_FOUND,
@@ -378,7 +384,7 @@ final class GnmiBackend implements Backend {
                     FAILED_PRECONDITION,
                     ABORTED,
                     OUT_OF_RANGE,
-                    UNIMPLEMENTED -> throw new BackendRefusedException(reason, isRepeated(e.getTrailers()));
+                    UNIMPLEMENTED -> throw new BackendRefusedException(reason, isRepeated(trailers));
             case UNAUTHENTICATED ->
                 new BackendUnavailableException("the backend does not accept the server's credentials: " + reason);
             case UNKNOWN -> {

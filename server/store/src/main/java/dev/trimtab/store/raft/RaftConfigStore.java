@@ -1,5 +1,6 @@
 package dev.trimtab.store.raft;
 
+import com.google.common.collect.Lists;
 import dev.trimtab.core.backup.BackupPart;
 import dev.trimtab.core.backup.BackupWriter;
 import dev.trimtab.core.encryption.DataKey;
@@ -9,10 +10,13 @@ import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommitOutcome;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Eraser;
+import dev.trimtab.core.store.Erasure;
 import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.store.StoreState;
 import dev.trimtab.core.store.StoredRecord;
 import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -151,6 +155,28 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     public List<CommittedTransaction> before(TargetId target, long index, int max) {
         long newest = view.read(state -> state.newest(target));
         return transactions.before(target, newest, index, max);
+    }
+
+    @Override
+    public void erase(Eraser eraser, List<Long> indexes) {
+        erase(eraser.erasure(), indexes);
+    }
+
+    private void erase(Erasure erasure, List<Long> indexes) {
+        if (log.isOfFirstVersion()) {
+            throw new Failure.FailedPrecondition("secrets can be erased when all nodes of the cluster are upgraded")
+                    .asException();
+        }
+        space.requireRoom();
+        var erase = new StoreOperation.Erase(erasure, indexes, firstIndex());
+        var places = erasure.places();
+        if (erase.encode().length <= settings.bounds().operationBytesMax() || places.size() + indexes.size() <= 2) {
+            log.propose(erase);
+        } else if (places.size() > indexes.size()) {
+            Lists.partition(places, (places.size() + 1) / 2).forEach(half -> erase(erasure.of(half), indexes));
+        } else {
+            Lists.partition(indexes, (indexes.size() + 1) / 2).forEach(half -> erase(erasure, half));
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.start.StartException;
 import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.BackendId;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeSet;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -58,11 +60,23 @@ final class Replica {
      * @param proposer tells apart the staged batches of different proposers
      */
     StoreAnswer apply(long index, long proposer, StoreOperation operation) {
+        if (operation instanceof StoreOperation.Erase erase) {
+            erase(erase); // readers of the state do not wait for the disk
+        }
         StoreAnswer answer = view.apply(index, state -> change(state, index, proposer, operation));
         if (!(operation instanceof StoreOperation.Stage)) {
             view.wakeWatchers();
         }
         return answer;
+    }
+
+    private void erase(StoreOperation.Erase erase) {
+        try {
+            transactions.rewrite(
+                    new TreeSet<>(erase.indexes()), erase.first(), new SecretEraser(erase.erasure())::erase);
+        } catch (IOException e) {
+            throw new UncheckedIOException("secrets cannot be erased from the history", e);
+        }
     }
 
     private StoreAnswer change(StoreState state, long index, long proposer, StoreOperation operation) {
@@ -80,6 +94,7 @@ final class Replica {
             case StoreOperation.Stage(int offset, byte[] part) -> staged.stage(proposer, offset, part);
             case StoreOperation.Note(var results) -> results.forEach(state::record);
             case StoreOperation.Hold(BackendId backend, var revisions) -> state.hold(backend, revisions);
+            case StoreOperation.Erase _ -> state.noteErasure();
         }
         return new StoreAnswer(index, List.of(), 0);
     }

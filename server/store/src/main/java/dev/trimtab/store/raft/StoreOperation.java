@@ -2,11 +2,13 @@ package dev.trimtab.store.raft;
 
 import dev.trimtab.core.store.Append;
 import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.store.Erasure;
 import dev.trimtab.core.store.StoreFormat;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.model.Revision;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -51,6 +53,14 @@ sealed interface StoreOperation {
     /** Notes what a backend may hold. */
     record Hold(BackendId backend, Set<Revision> revisions) implements StoreOperation {}
 
+    /**
+     * Takes secrets out of transactions.
+     *
+     * @param indexes those that have them, as far as the proposer keeps transactions
+     * @param first the oldest that the proposer keeps; all before it are looked at
+     */
+    record Erase(Erasure erasure, List<Long> indexes, long first) implements StoreOperation {}
+
     default byte[] encode() {
         return bytes(out -> {
             out.writeByte(VERSION);
@@ -84,6 +94,12 @@ sealed interface StoreOperation {
                     out.writeUTF(backend.toString());
                     StoreFormat.writeHeld(revisions, out);
                 }
+                case Erase(Erasure erasure, var indexes, long first) -> {
+                    out.writeByte(9);
+                    erasure.writeTo(out);
+                    StoreFormat.writeList(indexes, out, (index, to) -> to.writeLong(index));
+                    out.writeLong(first);
+                }
             }
         });
     }
@@ -105,6 +121,7 @@ sealed interface StoreOperation {
                 case 5 -> new Acquire(in.readUTF(), in.readUTF(), 1); // of format 2
                 case 6 -> new Hold(BackendId.parse(in.readUTF()), StoreFormat.readHeld(in));
                 case 8 -> new Acquire(in.readUTF(), in.readUTF(), in.readLong());
+                case 9 -> new Erase(Erasure.readFrom(in), StoreFormat.readList(in, DataInput::readLong), in.readLong());
                 default -> throw new IOException("operation of unknown kind " + kind);
             };
         });

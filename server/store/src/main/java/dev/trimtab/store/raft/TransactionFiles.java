@@ -13,17 +13,24 @@ import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionFiles implements AutoCloseable {
     private static final Pattern NAME = Pattern.compile("([0-9]{1,19})\\.transactions");
+    /** A file that is being rewritten. */
+    private static final String COPY = "rewritten.part";
+
     /** A read ends after this many bytes. */
     private static final long ANSWER_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -49,6 +59,10 @@ final class TransactionFiles implements AutoCloseable {
     private final long segmentBytesMax;
     private final NavigableMap<Long, TransactionSegment> segments = new ConcurrentSkipListMap<>();
     private final NavigableMap<Long, CommittedTransaction> recent = new ConcurrentSkipListMap<>();
+
+    /** Readers hold it, so that no file is replaced between finding a place in it and opening it. */
+    private final ReadWriteLock replacing = new ReentrantReadWriteLock();
+
     private long recentBytes;
     private int keepers;
     private final Set<Path> unforced = new HashSet<>();
@@ -80,6 +94,7 @@ final class TransactionFiles implements AutoCloseable {
         saved.clear();
         unforced.clear();
         Files.createDirectories(folder);
+        Files.deleteIfExists(folder.resolve(COPY));
         try (var files = Files.list(folder)) {
             files.forEach(file -> {
                 Matcher name = NAME.matcher(file.getFileName().toString());
@@ -187,8 +202,57 @@ final class TransactionFiles implements AutoCloseable {
             Path file = segment.getValue().file();
             Long next = segments.higherKey(segment.getKey());
             boolean isWhole = next != null && next <= newest;
-            long length = isWhole ? Files.size(file) : segment.getValue().endOf(newest);
-            out.add(to + "/" + file.getFileName(), file, length);
+            long length;
+            InputStream content;
+            replacing.readLock().lock();
+            try {
+                length = isWhole ? Files.size(file) : segment.getValue().endOf(newest);
+                content = Files.newInputStream(file);
+            } finally {
+                replacing.readLock().unlock();
+            }
+            try (content) {
+                out.add(to + "/" + file.getFileName(), content, length);
+            }
+        }
+    }
+
+    /**
+     * Replaces transactions; called by the thread that writes. Each file is replaced at once as a whole, and is on the disk on return.
+     *
+     * @param wanted those that are looked at
+     * @param below all before this one are looked at too
+     * @param change gives what takes the place of a transaction; empty to keep it
+     */
+    synchronized void rewrite(
+            NavigableSet<Long> wanted,
+            long below,
+            Function<CommittedTransaction, Optional<CommittedTransaction>> change)
+            throws IOException {
+        close();
+        Path copy = folder.resolve(COPY);
+        for (long first : List.copyOf(segments.headMap(last, true).keySet())) {
+            Long next = segments.higherKey(first);
+            long end = next == null || next > last ? last : indexes.previous(next);
+            TransactionSegment segment = segmentOf(first);
+            if ((first < below || !wanted.subSet(first, true, end, true).isEmpty())
+                    && segment.copyTo(copy, end, index -> index < below || wanted.contains(index), change)) {
+                replace(first, segment.file(), copy);
+            }
+        }
+        Files.deleteIfExists(copy);
+        force(folder, StandardOpenOption.READ);
+    }
+
+    private void replace(long first, Path file, Path copy) throws IOException {
+        replacing.writeLock().lock();
+        try {
+            Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+            add(first, file);
+            recent.clear();
+            recentBytes = 0;
+        } finally {
+            replacing.writeLock().unlock();
         }
     }
 
@@ -298,11 +362,14 @@ final class TransactionFiles implements AutoCloseable {
             }
             long first = indexes.next(Math.max(from, firstIndex()) - 1);
             long end = Math.min(newest, indexes.plus(first, max - 1L));
+            replacing.readLock().lock();
             try {
                 List<CommittedTransaction> found = readRecent(first, end);
                 return found.isEmpty() ? readFiles(first, end) : found;
             } catch (IOException e) {
                 failUnlessDeleted(first, e);
+            } finally {
+                replacing.readLock().unlock();
             }
         }
     }
@@ -346,7 +413,12 @@ final class TransactionFiles implements AutoCloseable {
      * @param newest transaction that changed {@code target}
      */
     List<CommittedTransaction> before(TargetId target, long newest, long index, int max) {
-        return TargetHistory.before(target, newest, index, max, new Backwards()::get);
+        replacing.readLock().lock();
+        try {
+            return TargetHistory.before(target, newest, index, max, new Backwards()::get);
+        } finally {
+            replacing.readLock().unlock();
+        }
     }
 
     private TransactionSegment segmentOf(long index) throws IOException {

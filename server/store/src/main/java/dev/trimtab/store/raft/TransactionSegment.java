@@ -2,21 +2,28 @@ package dev.trimtab.store.raft;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.io.ByteStreams;
 import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.LoggedTransaction;
 import dev.trimtab.core.store.StoreFormat;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.zip.CRC32;
 
 /**
@@ -80,10 +87,50 @@ final class TransactionSegment {
             for (long index = from; index <= to && bytes < bytesMax; index++) {
                 byte[] transaction = readChecked(in, index);
                 bytes += transaction.length;
-                found.add(StoreFormat.readLogged(new DataInputStream(new ByteArrayInputStream(transaction))));
+                found.add(logged(transaction));
             }
             return found;
         }
+    }
+
+    /**
+     * Writes a copy of the file in which some transactions are replaced, and forces it.
+     *
+     * @param last the last transaction that is looked at; the file must have it
+     * @param change gives what takes the place of a transaction; empty to keep it
+     * @return whether any was replaced
+     */
+    boolean copyTo(
+            Path copy,
+            long last,
+            LongPredicate isLookedAt,
+            Function<CommittedTransaction, Optional<CommittedTransaction>> change)
+            throws IOException {
+        boolean isChanged = false;
+        try (var in = open(0);
+                var stream = new FileOutputStream(copy.toFile());
+                var out = new DataOutputStream(new BufferedOutputStream(stream, BLOCK_BYTES))) {
+            for (long index = first; index <= last; index++) {
+                if (isLookedAt.test(index)) {
+                    LoggedTransaction logged = logged(readChecked(in, index));
+                    Optional<CommittedTransaction> changed = change.apply(logged.transaction());
+                    isChanged |= changed.isPresent();
+                    write(new LoggedTransaction(changed.orElse(logged.transaction()), logged.earlier()), out);
+                } else {
+                    int length = in.readInt();
+                    out.writeInt(length);
+                    ByteStreams.copy(ByteStreams.limit(in, Integer.BYTES + (long) length), out);
+                }
+            }
+            in.transferTo(out);
+            out.flush();
+            stream.getFD().sync();
+        }
+        return isChanged;
+    }
+
+    private static LoggedTransaction logged(byte[] bytes) throws IOException {
+        return StoreFormat.readLogged(new DataInputStream(new ByteArrayInputStream(bytes)));
     }
 
     /** The transaction {@code index} with those just before it that cost next to nothing to read along. */

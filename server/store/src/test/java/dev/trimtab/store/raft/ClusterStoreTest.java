@@ -2,14 +2,18 @@ package dev.trimtab.store.raft;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.store.ConfigStoreContract;
+import dev.trimtab.core.store.Erasure;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
@@ -21,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +49,7 @@ class ClusterStoreTest implements ConfigStoreContract {
 
     private final NodeAddress address = new NodeAddress("127.0.0.1", TestPorts.free());
     private @Nullable Running running;
+    private int versionKnown = 1;
 
     private record Running(MemberFolder data, RaftMember member, MemberStore leading) {}
 
@@ -56,7 +62,14 @@ class ClusterStoreTest implements ConfigStoreContract {
     @BeforeEach
     void open() throws IOException {
         var cluster = new ClusterSettings(
-                address, "127.0.0.1", "n", requireNonNull(tls), List.of(), Duration.ofMillis(50), 1 << 20, 1);
+                address,
+                "127.0.0.1",
+                "n",
+                requireNonNull(tls),
+                List.of(),
+                Duration.ofMillis(50),
+                1 << 20,
+                versionKnown);
         var smallFiles = new RaftSettings.Bounds(16 * 1024, 64 * 1024, 1024 * 1024, 8);
         MemberFolder data = MemberFolder.open(
                 cluster, TestSettings.singleNode(folder, TestKey.KEY).withBounds(smallFiles));
@@ -94,6 +107,21 @@ class ClusterStoreTest implements ConfigStoreContract {
     @Override
     public void prepareToDelete() {
         store().compact().orTimeout(60, TimeUnit.SECONDS).join();
+    }
+
+    @Test
+    @Override
+    @SuppressWarnings("JUnitMethodInvoked") // the contract's test, once the cluster can pass it
+    public void erasureMasksTheNamedSecretsAndTheLogGoesOn() {
+        var nothing = new Erasure(LEAF_1, new ModelId("safe", "1.0.0"), List.of(), Map.of(), 0);
+        assertThatThrownBy(() -> store().erase(new SecretEraser(nothing), List.of()))
+                .hasMessageContaining("when all nodes of the cluster are upgraded");
+        close();
+        versionKnown = 2;
+        assertThatCode(this::open).doesNotThrowAnyException();
+        requireNonNull(running).leading().raiseVersion(2);
+
+        ConfigStoreContract.super.erasureMasksTheNamedSecretsAndTheLogGoesOn();
     }
 
     @Test

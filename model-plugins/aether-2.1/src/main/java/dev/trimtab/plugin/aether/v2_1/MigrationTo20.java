@@ -2,12 +2,14 @@ package dev.trimtab.plugin.aether.v2_1;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.Migration;
+import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.MigrationPlan;
 import dev.trimtab.model.MigrationRule;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.ValueSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -36,7 +38,14 @@ final class MigrationTo20 implements Migration {
                     new MigrationRule.Drop(
                             Path.parse("/site/sim-card/enable"),
                             new ValueSource.Constant("true"),
-                            "2.0 cannot switch a card off: it may connect")));
+                            "2.0 cannot switch a card off: it may connect"),
+                    new MigrationRule.Drop(
+                            Path.parse("/site/sim-card/status"),
+                            new ValueSource.Constant("active"),
+                            "2.0 has no status of a card; its device is disabled in the groups that it is in"),
+                    new MigrationRule.Drop(Path.parse("/site/sim-card/msisdn"), "2.0 has no phone numbers"),
+                    new MigrationRule.Drop(
+                            Path.parse("/site/sim-card/keys"), "2.0 has no keys: they have to be kept at the core")));
 
     private static MigrationRule share(String leaf) {
         return new MigrationRule.Drop(Path.parse("/site/slice/xapp/" + leaf), new ValueSource.Constant("0"), NO_SHARE);
@@ -52,8 +61,12 @@ final class MigrationTo20 implements Migration {
         ObjectNode config = Json.object(unfinished.newConfig());
         var enterprise = new PathElement(
                 "enterprise", Map.of("enterprise-id", unfinished.target().value()));
-        var cores = new CoresTo20(Path.parse("/enterprises").child(enterprise));
-        cores.take(Json.entries(Json.object(unfinished.oldConfig()), "onf-site:site"), config);
-        return new Completed(config.toString(), cores.notes(), cores.carried());
+        Path root = Path.parse("/enterprises").child(enterprise);
+        List<ObjectNode> sites = Json.entries(Json.object(unfinished.oldConfig()), "onf-site:site");
+        var cores = new CoresTo20(root);
+        cores.take(sites, config);
+        List<MigrationNote> notes = new ArrayList<>(cores.notes());
+        notes.addAll(CardsTo20.disableDevices(sites, config, root));
+        return new Completed(config.toString(), notes, cores.carried());
     }
 }

@@ -15,12 +15,16 @@ import dev.trimtab.core.pick.InapplicableNodes;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;
 import java.util.List;
 
 /**
- * What a form needs to know of values that are typed and not stored anywhere yet: {@code /api/v1/targets/{target}/conditions}, and POST of
+ * What a form needs to know of values that are typed and not stored anywhere yet: {@code /api/v1/targets/{target}/conditions}, {@code .../tried-value}, and POST of
  * {@code .../pick-list}. The body has them as operations; nothing is changed.
  */
 public final class FormResource {
@@ -45,6 +49,19 @@ public final class FormResource {
     public void pickList(Context ctx, Principal principal) {
         Query query = PickResource.query(ctx);
         picks.answer(ctx, query, principal, tried(ctx, query, principal));
+    }
+
+    /** The value that the leaf at {@code path} would have. With an operation {@code allocate}, that is the next free one. */
+    public void value(Context ctx, Principal principal) {
+        Query query = Query.of(ctx, Configurations.OF_ALL, "path");
+        VisibleTarget target = tried(ctx, query, principal);
+        Match leaf = target.require(query.path("path"), Content.CONFIG);
+        if (leaf.instance().schema().kind() != SchemaNode.Kind.LEAF) {
+            throw Json.malformed("path must name a leaf");
+        }
+        ObjectNode body = Json.object();
+        body.set("value", Json.read(target.json(leaf, new JsonWriter.Options(false, false, Content.CONFIG, 0))));
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
     }
 
     private VisibleTarget tried(Context ctx, Query query, Principal principal) {

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.http;
 
+import com.fasterxml.jackson.core.ErrorReportConfiguration;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
@@ -28,6 +29,9 @@ public final class Json {
     public static final long TOKENS_MAX = Runtime.getRuntime().maxMemory() / 8 / 64;
 
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .errorReportConfiguration(ErrorReportConfiguration.builder()
+                            .maxErrorTokenLength(4) // it may be a secret that lacks its quotes
+                            .build())
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxTokenCount(TOKENS_MAX)
                             .build())

@@ -11,7 +11,7 @@ public final class ProblemException extends RuntimeException {
         this.problem = problem;
     }
 
-    static ProblemException ofStatus(int status, String detail) {
+    public static ProblemException ofStatus(int status, String detail) {
         return new ProblemException(Problems.ofStatus(status, detail));
     }
 

@@ -33,9 +33,7 @@ public final class Hints {
 
     /** Adds them to a schema and to all that is in it. */
     void addTo(ObjectNode schema, LoadedModel model) {
-        Map<String, ObjectNode> hints = new HashMap<>();
-        broughtBy(model.id()).forEach(hint -> put((ObjectNode) hint, hints));
-        reads.hints(model.id().name()).forEach(hint -> put((ObjectNode) Json.read(hint), hints));
+        Map<String, ObjectNode> hints = of(model);
         if (hints.isEmpty()) {
             return;
         }
@@ -43,6 +41,14 @@ public final class Hints {
         if (schema.path("x-yang-path").asText().equals("/")) {
             schema.putArray("x-menu").addAll(menu(hints, model));
         }
+    }
+
+    /** By the paths of their nodes. */
+    Map<String, ObjectNode> of(LoadedModel model) {
+        Map<String, ObjectNode> hints = new HashMap<>();
+        broughtBy(model.id()).forEach(hint -> put((ObjectNode) hint, hints));
+        reads.hints(model.id().name()).forEach(hint -> put((ObjectNode) Json.read(hint), hints));
+        return hints;
     }
 
     /** Without what this version of the model does not have. */

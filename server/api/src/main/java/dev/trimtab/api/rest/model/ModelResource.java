@@ -83,7 +83,15 @@ public final class ModelResource {
                 .map(action -> FormSchema.whole(model, action.input()))
                 .orElseGet(() -> FormSchema.of(model, PathResolver.schemaNode(model, path)));
         hints.addTo(schema, model);
+        UsedOnce.addTo(schema, model);
         ctx.contentType(Media.JSON.type()).result(Json.bytes(schema));
+    }
+
+    /** Finds nodes by the words in their paths. */
+    public void nodes(Context ctx, Principal principal) {
+        var search = NodeSearch.of(Query.of(ctx, Set.of("q", "kind", "limit")));
+        LoadedModel model = model(ctx);
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(search.in(model, hints.of(model))));
     }
 
     /** The text of one module or submodule, named with or without its revision. */

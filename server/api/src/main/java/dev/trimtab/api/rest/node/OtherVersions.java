@@ -34,7 +34,7 @@ public final class OtherVersions {
 
     private final Models models;
     private final TransactionService transactions;
-    /** Keys are compared by identity, and each revision has a snapshot of its own. */
+    /** What all readers of a whole target see alike. Keys are compared by identity, and each revision has a snapshot of its own. */
     private final Cache<TargetSnapshot, TargetSnapshot> cache = CacheBuilder.newBuilder()
             .weakKeys()
             .softValues()
@@ -84,12 +84,12 @@ public final class OtherVersions {
 
     private TargetSnapshot shown(VisibleTarget target, OtherVersion version) {
         TargetSnapshot snapshot = target.view().snapshot();
-        if (!seesAll(target)) {
+        if (!target.visibility().seesAllOf(Path.ROOT) || target.model().root().hasReadableSecrets()) {
             return version.show(snapshot, visibleRoot(target));
         }
         TargetSnapshot shown = cache.getIfPresent(snapshot);
         if (shown == null || !shown.model().id().equals(version.id())) {
-            shown = version.show(snapshot, snapshot.root());
+            shown = version.show(snapshot, visibleRoot(target));
             cache.put(snapshot, shown);
         }
         return shown;

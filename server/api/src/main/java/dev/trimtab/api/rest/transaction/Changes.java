@@ -148,11 +148,7 @@ public final class Changes {
 
     /** {@link #answer} to a request for a transaction, which is what it creates. */
     public void answerWithTransaction(Context ctx, Principal principal, CommitResult result, WriteOptions options) {
-        boolean isNew = result.index() > 0;
-        if (isNew) {
-            ctx.header("Location", TransactionResource.url(result.index()));
-        }
-        answer(ctx, principal, result, options, isNew ? 201 : 200);
+        answer(ctx, principal, result, options, locate(ctx, result));
     }
 
     /**
@@ -161,12 +157,40 @@ public final class Changes {
      * @param status what a change that came through is answered with
      */
     public void answer(Context ctx, Principal principal, CommitResult result, WriteOptions options, int status) {
+        ObjectNode body = outcome(ctx, principal, result, options, status, options.dryRun());
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+    }
+
+    /** {@link #answerWithTransaction} with a summary of the change among its members, in the place of a dry run's edits. */
+    public void answerWithSummary(
+            Context ctx, Principal principal, CommitResult result, WriteOptions options, ObjectNode summary) {
+        ObjectNode body = outcome(ctx, principal, result, options, locate(ctx, result), false);
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.setAll(summary)));
+    }
+
+    /** Says where a new transaction is, and gives the status for it. */
+    private static int locate(Context ctx, CommitResult result) {
+        if (result.index() == 0) {
+            return 200;
+        }
+        ctx.header("Location", TransactionResource.url(result.index()));
+        return 201;
+    }
+
+    /** Sets the status and the headers, and gives the body. */
+    private ObjectNode outcome(
+            Context ctx,
+            Principal principal,
+            CommitResult result,
+            WriteOptions options,
+            int status,
+            boolean withEdits) {
         if (result.index() > 0) {
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
         }
         Optional<List<TargetResult>> results =
                 options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait, options));
-        ArrayNode targets = targets(result, options, results);
+        ArrayNode targets = targets(result, withEdits, results);
         List<String> statuses = targets.findValuesAsText("status");
         boolean pending = statuses.contains("pending") || statuses.contains("unreachable");
         if (pending) {
@@ -180,7 +204,8 @@ public final class Changes {
             pendingCommit(principal, result, options.confirmation())
                     .ifPresent(commit -> body.set("pending-commit", PendingCommitResource.json(commit)));
         }
-        ctx.status(pending ? 202 : status).contentType(Media.JSON.type()).result(Json.bytes(body));
+        ctx.status(pending ? 202 : status);
+        return body;
     }
 
     /** A request that is sent again finds the commit of the first one by its transaction. */
@@ -240,19 +265,19 @@ public final class Changes {
         BackendService.Awaited awaited = services.backendService()
                 .await(result, options.undoIfRefused() ? Duration.ZERO : wait, null); // undoneIfRefused has waited
         awaited.refusal().ifPresent(refused -> {
-            ArrayNode targets = targets(result, options, Optional.of(awaited.results()));
+            ArrayNode targets = targets(result, false, Optional.of(awaited.results()));
             throw new ProblemException(Problems.of(refused).with("targets", targets));
         });
         return awaited.results();
     }
 
-    private ArrayNode targets(CommitResult result, WriteOptions options, Optional<List<TargetResult>> results) {
+    private ArrayNode targets(CommitResult result, boolean withEdits, Optional<List<TargetResult>> results) {
         ArrayNode targets = Json.array();
         new TreeMap<>(result.targets()).forEach((target, change) -> {
             ObjectNode entry = targets.addObject().put("target", target.value());
             json.revision(target, change.revision(), entry);
             results.ifPresent(all -> json.status(result.index(), target, change.revision(), all, entry));
-            if (options.dryRun()) {
+            if (withEdits) {
                 TransactionJson.change(change, entry);
             }
         });

@@ -424,6 +424,10 @@ public final class Reconciler implements Runnable {
             report.problem(reason(deposed));
             return RETRIES.after(++unanswered).toMillis();
         }
+        if (reason.isUnfinished()) {
+            report.unfinished(reason(reason));
+            return RETRIES.after(++unanswered).toMillis();
+        }
         report.unreachable(reason(reason));
         log.atWarn()
                 .addKeyValue("target", id)

@@ -40,6 +40,8 @@ public final class StateReport {
     /** How the backend itself stands to the intended configuration. */
     private String sync = "pending";
 
+    private String progress = "";
+
     private List<SystemHealth> systems = List.of();
     /** How many the last comparison found. */
     private int differences;
@@ -180,6 +182,17 @@ public final class StateReport {
         put(sync("refused"), error(reason), contact());
     }
 
+    /** The backend is still at work on a change. */
+    public synchronized void unfinished(String howFar) {
+        put(sync("pending"), error(howFar), contact());
+        progress = howFar;
+    }
+
+    /** What the backend said last of a change that it is still at work on; empty if there is none. */
+    public synchronized String progress() {
+        return progress;
+    }
+
     public synchronized void unreachable(String reason) {
         put(sync("unreachable"), error(reason));
     }
@@ -241,6 +254,7 @@ public final class StateReport {
     /** Nothing says "in sync" while a system behind the backend is not, or differs from the configuration. */
     private synchronized Edit sync(String ofBackend) {
         sync = ofBackend;
+        progress = ofBackend.equals("pending") ? progress : "";
         return leaf("sync", ofBackend.equals("in-sync") ? confirmed() : ofBackend);
     }
 

@@ -58,6 +58,8 @@ public final class TelemetryFeature implements Feature {
         var resource = new DialResource(platform.reads(), dials);
         routes.get("/api/v1/targets/{target}/dials", session.known(resource::list));
         routes.get("/api/v1/targets/{target}/dials/history", session.known(resource::history));
+        routes.post(
+                "/api/v1/dials/{name}/preview", session.administers(new DialPreviewResource(platform, dials)::post));
     }
 
     @Override

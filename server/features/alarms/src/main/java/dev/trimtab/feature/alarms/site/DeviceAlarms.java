@@ -104,7 +104,7 @@ public final class DeviceAlarms implements AlarmSource {
         return devices;
     }
 
-    /** Those that are enabled in a group of a slice, and have an enabled SIM card. */
+    /** Those that are enabled in a group of a slice, and have an active, enabled SIM card. */
     private static Set<String> expected(Site site) {
         Map<String, DataNode> devices = site.config().entries("device", "device-id");
         Map<String, DataNode> cards = site.config().entries("sim-card", "sim-id");
@@ -113,7 +113,9 @@ public final class DeviceAlarms implements AlarmSource {
                 .filter(id -> {
                     DataNode card =
                             cards.get(devices.getOrDefault(id, DataNode.MISSING).text("sim-card"));
-                    return card != null && Site.isEnabled(card);
+                    return card != null
+                            && Site.isEnabled(card)
+                            && Set.of("", "active").contains(card.text("status"));
                 })
                 .collect(Collectors.toSet());
     }

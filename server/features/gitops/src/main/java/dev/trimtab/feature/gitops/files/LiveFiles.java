@@ -31,6 +31,10 @@ public record LiveFiles(VisibleTarget visible) {
     private static final JsonWriter.Options STORED =
             new JsonWriter.Options(false, false, Content.CONFIG, 0).withAnnotations();
 
+    public LiveFiles {
+        visible = visible.withWriteOnly();
+    }
+
     /** All of a configuration, for the server itself. */
     public static LiveFiles of(TargetSnapshot snapshot) {
         return new LiveFiles(new VisibleTarget(TargetView.of(snapshot), Visibility.ALL));

@@ -11,6 +11,7 @@ import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Visibility;
@@ -23,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 
 /** The measurements of targets, for those who may read their leaves. Thread-safe. */
 public final class Dials implements AutoCloseable {
@@ -34,6 +37,7 @@ public final class Dials implements AutoCloseable {
     private static final int HISTORIES_MAX = 16;
 
     private static final int POINTS = 120;
+    private static final int PREVIEWED_MAX = 10;
 
     private final SystemSection<Bindings> section;
     private final Targets targets;
@@ -210,6 +214,53 @@ public final class Dials implements AutoCloseable {
         return readsWhole
                 && of(target)
                         .allMatch(dial -> decision.allows(dial.leaf().leaves().path()));
+    }
+
+    /**
+     * What a dial's query gives now.
+     *
+     * @param query as it was sent
+     * @param series how many there are
+     * @param values of the first of them, by their labels
+     * @param problem empty if there is none
+     */
+    public record Sample(String query, int series, Map<String, Double> values, String problem) {}
+
+    /**
+     * Asks Prometheus once for a dial of a configuration that need not be committed.
+     *
+     * @param mayChangeSource whether that configuration may name another Prometheus than the committed one
+     */
+    public Sample preview(TargetView system, String name, boolean mayChangeSource) {
+        Bindings tried = Bindings.section(targets)
+                .in(system.snapshot().read(YangInstanceIdentifier.of()).orElse(null));
+        Dial dial = tried.dials().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Failure.NotFound("there is no such dial").asException());
+        if (!mayChangeSource
+                && !Objects.equals(tried.server(), section.in(targets).server())) {
+            return new Sample(
+                    dial.queryForAll(), 0, Map.of(), "this Prometheus is not asked before others have accepted it");
+        }
+        if (!histories.tryAcquire()) {
+            throw new Failure.Throttled("too many queries are under way", Duration.ofSeconds(1)).asException();
+        }
+        try {
+            Instant now = clock.instant();
+            Reading reading = Reading.none(now).next(dial, tried.server(), prometheus, now);
+            Map<String, Double> first = new TreeMap<>();
+            reading.samples().entrySet().stream()
+                    .limit(PREVIEWED_MAX)
+                    .forEach(one -> first.put(
+                            dial.leaf().labelNames().stream()
+                                    .map(label -> label + "=" + one.getKey().get(label))
+                                    .collect(Collectors.joining(", ")),
+                            one.getValue()));
+            return new Sample(dial.queryForAll(), reading.samples().size(), first, reading.problem());
+        } finally {
+            histories.release();
+        }
     }
 
     /** What Prometheus is to scrape of a target, as far as the reader sees it. */

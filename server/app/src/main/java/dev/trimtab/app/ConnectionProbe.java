@@ -1,0 +1,168 @@
+package dev.trimtab.app;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.data.TriedSettings;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.catalog.TargetCatalog;
+import dev.trimtab.core.credentials.ServerCredentials;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.target.AdapterAccess;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetView;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.adapter.AdapterHost;
+import dev.trimtab.southbound.gnmi.GnmiProbe;
+import io.javalin.http.Context;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells an administrator whether a system answers, and accepts a login: {@code POST /api/v1/targets/{target}/connection-test}. It only reads,
+ * and only where the real connection may. See ADR 106.
+ */
+record ConnectionProbe(Platform platform, ServerCredentials credentials) {
+
+    private static final int URL_MAX = 2048;
+
+    void post(Context ctx, Principal principal) {
+        TriedSettings.requireAdministrator(platform, principal, "test connections");
+        Query query = Query.of(ctx, Set.of("change-set", "protocol", "url", "credentials", "backend"));
+        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        var tried = TriedSettings.of(platform, ctx, query, principal);
+        TargetView system = tried.needsOthers() ? platform.targets().require(TargetId.SYSTEM) : tried.system();
+        ConnectionOutcome outcome;
+        try {
+            outcome = test(query, target, system, tried.system());
+        } catch (BackendRefusedException e) {
+            outcome = ConnectionOutcome.notTried(e.reason());
+        }
+        SessionResource.answer(
+                ctx,
+                (tried.needsOthers()
+                                ? outcome.and("Your changes do not count before others have accepted them")
+                                : outcome)
+                        .json());
+    }
+
+    /** Uses only {@code system}, which is either {@code wanted} or what is committed. */
+    private ConnectionOutcome test(Query query, TargetId target, TargetView system, TargetView wanted)
+            throws BackendRefusedException {
+        CredentialSource source = name -> credentials.named(name, system);
+        String protocol = Objects.requireNonNullElse(query.text("protocol"), "http");
+        String url = Objects.requireNonNullElse(query.text("url"), "");
+        String login = query.text("credentials");
+        if (url.length() > URL_MAX) {
+            throw Json.malformed("url has at most " + URL_MAX + " characters");
+        }
+        var calls = new ConnectionCalls(AdapterHost.access(listed(system, target), source));
+        return switch (protocol) {
+            case "http" -> {
+                refuse(query, protocol, "credentials", "backend");
+                yield calls.http(url(url));
+            }
+            case "kubernetes" -> {
+                refuse(query, protocol, "backend");
+                yield calls.kubernetes(url.isEmpty() ? null : url(url), login);
+            }
+            case "git" -> {
+                refuse(query, protocol, "backend");
+                yield (target.equals(TargetId.SYSTEM)
+                                ? new ConnectionCalls(AdapterHost.access(repository(system, url, login), source))
+                                : calls)
+                        .git(url, login);
+            }
+            case "gnmi" -> {
+                refuse(query, protocol, "url", "credentials");
+                String name = Objects.requireNonNullElse(query.text("backend"), BackendId.DEFAULT);
+                ConnectionSettings settings = backend(wanted, target, name)
+                        .filter(one -> backend(system, target, name).equals(Optional.of(one)))
+                        .orElseThrow(() -> new BackendRefusedException(target + " has no such backend on the network"));
+                GnmiProbe.Result result = GnmiProbe.of(settings, source);
+                yield result.answers()
+                        ? ConnectionOutcome.ok(result.message())
+                        : ConnectionOutcome.failed(result.message());
+            }
+            default -> throw Json.malformed("protocol is one of http, kubernetes, git and gnmi");
+        };
+    }
+
+    private static void refuse(Query query, String protocol, String... parameters) {
+        for (String parameter : parameters) {
+            if (query.text(parameter) != null) {
+                throw Json.malformed("the protocol " + protocol + " takes no " + parameter);
+            }
+        }
+    }
+
+    /** No list limits backends, so only one that is configured is asked. */
+    private static Optional<ConnectionSettings> backend(TargetView system, TargetId target, String name) {
+        return new TargetCatalog(system.snapshot().served())
+                .find(target, system.snapshot().root())
+                .map(settings -> settings.backends().get(name))
+                .filter(settings -> settings.adapter() == null);
+    }
+
+    /** No list limits the server's own repositories, so only one that is configured is asked, with its own credentials. */
+    private static AdapterAccess repository(TargetView system, String url, @Nullable String login)
+            throws BackendRefusedException {
+        boolean isConfigured = read(system, Path.parse("/system/git"))
+                .path("repository")
+                .valueStream()
+                .filter(one -> one.path("url").asText().equals(url))
+                .anyMatch(one -> login == null
+                        || login.equals(one.path("credentials").textValue())
+                        || login.equals(one.path("push-credentials").textValue()));
+        if (!isConfigured) {
+            throw new BackendRefusedException("the server has no repository with this URL and these credentials");
+        }
+        return new AdapterAccess(List.of(), List.of(url), login == null ? List.of() : List.of(login));
+    }
+
+    private static URI url(String text) {
+        try {
+            var url = new URI(text);
+            boolean isPlain = url.getHost() != null && url.getUserInfo() == null && url.getPort() <= 65_535;
+            if (isPlain && text.matches("https?://.*")) {
+                return url;
+            }
+        } catch (URISyntaxException _) {
+            // told below
+        }
+        throw Json.malformed("url must be an HTTP or HTTPS address without a login");
+    }
+
+    private static AdapterAccess listed(TargetView system, TargetId target) {
+        JsonNode lists = read(system, TargetCatalog.entry(target).child("adapter-access"));
+        return new AdapterAccess(
+                texts(lists.path("host")), texts(lists.path("repository")), texts(lists.path("credentials")));
+    }
+
+    private static JsonNode read(TargetView system, Path path) {
+        var all = new VisibleTarget(system, Visibility.ALL);
+        return all.find(path, Content.CONFIG, false).stream()
+                .map(match -> Json.read(all.json(match, new JsonWriter.Options(false, false, Content.CONFIG, 0))))
+                .findFirst()
+                .orElseGet(Json::object);
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
+    }
+}

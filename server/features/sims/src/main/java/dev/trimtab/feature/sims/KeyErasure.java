@@ -1,0 +1,188 @@
+package dev.trimtab.feature.sims;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Throwables;
+import com.google.common.collect.Lists;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.core.action.ActionCall;
+import dev.trimtab.core.action.ActionService;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.erasure.Erasures;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** The action {@code erase-sim-keys} of a site: removes the secrets of retired cards, waits for the core, and erases them from the past. */
+final class KeyErasure {
+
+    private static final Duration WAIT = Duration.ofSeconds(15);
+
+    /** Shortly before the server gives up on an action. */
+    private static final Duration ANSWER_WITHIN = ActionService.TIMEOUT.minusSeconds(3);
+
+    private static final int CARDS_OF_ONE_TRANSACTION = 2_500;
+    private static final int LISTED_MAX = 20;
+
+    private static final String GOES_ON =
+            "the history is long, and the work goes on; make the same call again to wait for it";
+
+    private static final List<String> REMAINS = List.of(
+            "Backups that were taken before still have the keys, and a restore of one brings them back. Take a new backup, and delete the earlier ones.",
+            "If the target is in Git, earlier commits have the keys, sealed. Whoever has the repository and the sealing key can read them.",
+            "The Raft log of each node has them, encrypted, until it is compacted. It is in no backup, and no request reads it.");
+
+    private final Platform services;
+
+    /** At most one for each target. */
+    private final Map<TargetId, Running> running = new ConcurrentHashMap<>();
+
+    private record Running(Path site, JsonNode input, Future<JsonNode> output) {}
+
+    KeyErasure(Platform services) {
+        this.services = services;
+    }
+
+    /** A long history takes longer than an action may. Then the work goes on, and the same call again waits for it. */
+    JsonNode call(ActionCall call) {
+        services.erasures().requireRight(call.principal(), call.target());
+        Running work = running.compute(
+                call.target(), (_, known) -> known == null || known.output().isDone() ? start(call) : known);
+        if (!work.site().equals(call.path()) || !work.input().equals(call.input())) {
+            throw new Failure.Throttled("another erasure of target " + call.target() + " is under way", WAIT)
+                    .asException();
+        }
+        try {
+            return work.output().get(ANSWER_WITHIN.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException _) {
+            throw new Failure.ActionFailed(GOES_ON, true).asException();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Failure.ActionFailed(GOES_ON, true).asException();
+        } catch (ExecutionException e) {
+            Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private Running start(ActionCall call) {
+        var task = new FutureTask<>(() -> run(call));
+        Thread.ofVirtual().name("trimtab-erasure").start(task);
+        return new Running(call.path(), call.input(), task);
+    }
+
+    private JsonNode run(ActionCall call) {
+        Principal principal = call.principal();
+        TargetId target = call.target();
+        VisibleTarget visible = services.reads().read(principal, Action.READ, target);
+        var site = new SiteCards(
+                visible,
+                Objects.requireNonNull(call.path().elements().getFirst().keys().get("site-id")));
+        var cards = new ErasedCards(visible, site, new CardHistory(services.store(), target));
+        cards.choose(
+                call.input().path("card").valueStream().map(JsonNode::asText).toList());
+        boolean isConfirmed = call.input().path("confirm").asBoolean();
+        if (isConfirmed) {
+            removeSecrets(principal, target, cards.configured());
+        }
+        Erasures.Found found = isConfirmed
+                ? services.erasures().erase(principal, target, cards.places())
+                : services.erasures().find(principal, target, cards.places());
+        return output(isConfirmed, cards, found);
+    }
+
+    /** An ordinary change, so that rights, approvals, locks and Git have their say, and the core is told. */
+    private void removeSecrets(Principal principal, TargetId target, List<Path> cards) {
+        CommitResult last = null;
+        for (List<Path> some : Lists.partition(cards, CARDS_OF_ONE_TRANSACTION)) {
+            List<Operation> operations = new ArrayList<>();
+            for (Path card : some) {
+                operations.add(new Operation.Require(
+                        target, card.child("status"), new Operation.Condition(0, KeyErasure::unlessRetired)));
+                operations.add(new Operation.Delete(target, card.child("keys")));
+                operations.add(new Operation.Delete(target, card.child("msisdn")));
+            }
+            last = commit(new Command(
+                    principal, operations, "erasure of the keys of retired SIM cards", "", Map.of(), false));
+        }
+        if (last != null && last.index() > 0) {
+            services.backendService().await(last, WAIT, null);
+        }
+    }
+
+    private static Optional<Failure> unlessRetired(
+            Instance at, @Nullable NormalizedNode status, @Nullable NormalizedNode annotations) {
+        return status != null && SiteCards.RETIRED.equals(status.body())
+                ? Optional.empty()
+                : Optional.of(new Failure.FailedPrecondition(at.path().parent() + " is no longer retired"));
+    }
+
+    private CommitResult commit(Command command) {
+        try {
+            return services.transactions().commit(command);
+        } catch (FailureException e) {
+            if (e instanceof BlockedException || e.failure() instanceof Failure.ApprovalRequired) {
+                throw new Failure.FailedPrecondition("the keys cannot be removed from the configuration: "
+                                + e.failure().message()
+                                + ". Delete keys and msisdn of the cards in the usual way, then erase again")
+                        .asException();
+            }
+            throw e;
+        }
+    }
+
+    private static JsonNode output(boolean isErased, ErasedCards cards, Erasures.Found found) {
+        ObjectNode output = Json.object()
+                .put("erased", isErased)
+                .put("cards", cards.count())
+                .put("transactions", found.transactions().size());
+        ArrayNode also = output.putArray("also");
+        some(cards.earlier().stream().map(place -> "the history of " + place + ", which had the same IMSI"), also);
+        some(found.drafts().stream().map(id -> "the change set or change request " + id), also);
+        ArrayNode remains = output.putArray("remains");
+        some(
+                cards.inUse().stream()
+                        .map(place ->
+                                place + " has or had the same IMSI, and still has keys. Retire and erase it too."),
+                remains);
+        if (!found.unread().isEmpty()) {
+            remains.add("Transactions in a model that is no longer served were not read: "
+                    + found.unread().size() + ".");
+        }
+        REMAINS.forEach(remains::add);
+        return output;
+    }
+
+    private static void some(Stream<String> texts, ArrayNode list) {
+        List<String> all = texts.toList();
+        all.stream().limit(LISTED_MAX).forEach(list::add);
+        if (all.size() > LISTED_MAX) {
+            list.add("and " + (all.size() - LISTED_MAX) + " more after entry " + list.size());
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.trimtab.feature.sims;
+
+import dev.trimtab.api.rest.http.ClientLeftException;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.ProblemException;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.feature.sims.file.Faults;
+import dev.trimtab.feature.sims.file.SimFile;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** {@code POST /api/v1/targets/{target}/sims/import}: the body is a vendor's file, and becomes one transaction. */
+final class SimImportResource {
+
+    /** A header, because URLs end up in logs. */
+    private static final String OP = "Trimtab-Sim-Op";
+
+    private static final Set<String> STATUSES = Set.of("active", SiteCards.IN_STOCK);
+
+    /** How often the import is planned anew because somebody else changed the target meanwhile. */
+    private static final int ATTEMPTS = 3;
+
+    private final ReadService reads;
+    private final Changes changes;
+    private final RestSettings settings;
+
+    SimImportResource(ReadService reads, Changes changes, RestSettings settings) {
+        this.reads = reads;
+        this.changes = changes;
+        this.settings = settings;
+    }
+
+    void post(Context ctx, Principal principal) {
+        Query query = Query.of(ctx, WriteOptions.parametersAnd("site", "devices", "group", "status"));
+        WriteOptions given = WriteOptions.of(ctx, query, settings);
+        WriteOptions write = given.comment().isEmpty() ? given.commented("import of SIM cards") : given;
+        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        String site = query.text("site");
+        if (site == null || site.isEmpty() || site.equals(PathElement.ANY)) {
+            throw Json.malformed("query parameter 'site' is missing: the site that gets the cards");
+        }
+        ImportOptions options = options(ctx, query);
+        VisibleTarget visible = reads.read(principal, Action.READ, target);
+        byte[] body = body(ctx);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                run(ctx, principal, new SiteCards(visible, site), SimFile.read(body), options, write);
+                return;
+            } catch (FailureException e) {
+                if (!(e.failure() instanceof Failure.Conflict) || attempt == ATTEMPTS) {
+                    throw e;
+                }
+                visible = reads.read(principal, Action.READ, target);
+            }
+        }
+    }
+
+    private void run(
+            Context ctx, Principal principal, SiteCards site, SimFile file, ImportOptions options, WriteOptions write) {
+        requireNoFaults(file, site); // the plan would only repeat them
+        var cards = new ImportPlan(file, site, options);
+        var json = new ImportJson(file, cards, new DevicePlan(file, cards, site, options), options);
+        requireNoFaults(file, site);
+        List<Operation> operations = List.of(
+                new Operation.Require(site.id(), site.path()),
+                new Operation.Update(site.id(), site.path(), json.value()));
+        CommitResult result;
+        try {
+            result = changes.commit(
+                    new Changes.Request(principal, operations, Map.of(site.id(), site.revision()), write));
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Invalid invalid) {
+                locate(invalid.violations(), cards, file.faults());
+                requireNoFaults(file, site);
+            }
+            throw e;
+        }
+        changes.answerWithSummary(ctx, principal, result, write, json.summary());
+    }
+
+    /** Names the line of each card that breaks the model. */
+    private static void locate(List<Violation> violations, ImportPlan cards, Faults faults) {
+        for (Violation violation : violations) {
+            List<PathElement> elements = violation.path().elements();
+            String id = elements.size() < 2 ? null : elements.get(1).keys().get("sim-id");
+            Optional.ofNullable(id)
+                    .flatMap(cards::entry)
+                    .ifPresent(entry ->
+                            faults.add(entry.card().line(), elements.getLast().name() + ": " + violation.message()));
+        }
+    }
+
+    private static void requireNoFaults(SimFile file, SiteCards site) {
+        if (!file.faults().isEmpty()) {
+            throw file.faults().refusal(site.id(), site.path().child("sim-card"));
+        }
+    }
+
+    private static ImportOptions options(Context ctx, Query query) {
+        String status = query.text("status");
+        if (status != null && !STATUSES.contains(status)) {
+            throw Json.malformed("query parameter 'status' is active or in-stock");
+        }
+        String op = ctx.header(OP);
+        if (op != null && !op.matches("[0-9a-fA-F]{32}")) {
+            throw Json.malformed("the OP has " + op.length() + " characters, and must have 32 hexadecimal digits");
+        }
+        String group = query.text("group");
+        return new ImportOptions(
+                query.truth("devices", false) || group != null,
+                group,
+                status,
+                op == null ? null : op.toLowerCase(Locale.ROOT));
+    }
+
+    private static byte[] body(Context ctx) {
+        try {
+            byte[] bytes = ctx.req().getContentLengthLong() > SimFile.BYTES_MAX
+                    ? null
+                    : ctx.bodyInputStream().readNBytes(SimFile.BYTES_MAX + 1);
+            if (bytes == null || bytes.length > SimFile.BYTES_MAX) {
+                throw ProblemException.ofStatus(
+                        413, "the file has more than " + SimFile.BYTES_MAX + " bytes; import it in parts");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw new ClientLeftException(e);
+        }
+    }
+}

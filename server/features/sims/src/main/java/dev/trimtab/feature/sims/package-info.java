@@ -1,0 +1,5 @@
+/** SIM cards: import and erasure. */
+@NullMarked
+package dev.trimtab.feature.sims;
+
+import org.jspecify.annotations.NullMarked;

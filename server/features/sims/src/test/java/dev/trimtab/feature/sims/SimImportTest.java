@@ -1,0 +1,168 @@
+package dev.trimtab.feature.sims;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.api.rest.RestFixture.Answer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class SimImportTest extends SimsFixture {
+
+    @Test
+    void fileIsOneTransactionAndChangesNothingTheSecondTime() {
+        long before = rest.store.lastIndex();
+
+        JsonNode first = ok(load("&group=cameras", FILE));
+        JsonNode second = ok(load("&group=cameras", FILE));
+
+        assertThat(rest.store.lastIndex())
+                .isEqualTo(before + 1)
+                .isEqualTo(first.path("transaction").asLong());
+        assertThat(first.at("/cards/new").asInt()).isEqualTo(2);
+        assertThat(first.path("dropped").toString()).isEqualTo("[\"PIN1\"]");
+        assertThat(second.at("/cards/unchanged").asInt()).isEqualTo(2);
+        assertThat(second.path("changed").asBoolean()).isFalse();
+        assertThat(ok(load("&dry-run&status=active", FILE)).path("changed").asBoolean())
+                .isFalse();
+        assertThat(ok(load("", "SIM ID,Enable,Status,K\n" + FIRST + ",true,active,(secret)"))
+                        .path("changed")
+                        .asBoolean())
+                .isFalse();
+        assertThat(configuration()).contains(K1, K2, OPC).doesNotContain("4711");
+        assertThat(ok(rest.get(SITE + "/device/" + FIRST + "/sim-card")).asText())
+                .isEqualTo(FIRST);
+        assertThat(ok(rest.get(SITE + "/device-group/cameras/device"))).hasSize(2);
+    }
+
+    @Test
+    void noAnswerHasAKeyEvenForAnAdministrator() {
+        Answer preview = load("&dry-run", FILE);
+        assertThat(configuration()).doesNotContain(FIRST);
+        long index = ok(load("", FILE)).path("transaction").asLong();
+        String card = SITE + "/sim-card/" + FIRST;
+
+        assertThat(List.of(
+                        preview,
+                        rest.get(SITE),
+                        rest.get(card + "/keys/k"),
+                        rest.get(SITE + "/sim-card?fields=keys/k,keys/opc"),
+                        rest.get("/api/v1/transactions/" + index),
+                        rest.get("/api/v1/targets/acme/diff?from=1"),
+                        rest.get("/api/v1/targets/acme/blame"),
+                        rest.get("/api/v1/search?q=" + K1.substring(0, 8)),
+                        rest.delete(card + "?dry-run")))
+                .allSatisfy(answer -> assertThat(ok(answer).toString()).doesNotContain(K1, OPC));
+        ok(rest.put(card, rest.get(card).text()));
+        assertThat(configuration()).contains(K1);
+    }
+
+    @Test
+    void existingCardKeepsItsNameItsStatusAndItsGroup() {
+        ok(rest.put(
+                SITE + "/sim-card/door",
+                "{'imsi': '001010000000101', 'iccid': '8900100000000001011F', 'status': 'suspended'}"));
+        ok(rest.put(SITE + "/device/gate", "{'sim-card': 'door'}"));
+        ok(rest.put(SITE + "/device-group/phones/device/gate", "{}"));
+
+        JsonNode answer = ok(load("&group=cameras&status=active", FILE));
+
+        assertThat(answer.at("/rows/0/changes").toString()).isEqualTo("[\"K\",\"OPc\"]");
+        assertThat(answer.path("notes").toString()).contains("another group");
+        assertThat(rest.get(SITE + "/sim-card/door").text()).contains("suspended", "1011F", "(secret)");
+        assertThat(ok(rest.get(SITE + "/device-group/cameras/device"))).hasSize(1);
+    }
+
+    @Test
+    void cardsInStockAreActivatedAndRetiredOnesStayAsTheyAre() {
+        ok(load("&status=in-stock", FILE));
+        ok(rest.put(SITE + "/sim-card/" + FIRST, "{'imsi': '001010000000101', 'status': 'retired'}"));
+
+        JsonNode answer = ok(load("&status=active&devices", FILE));
+
+        assertThat(answer.at("/cards/retired").asInt()).isEqualTo(1);
+        assertThat(configuration()).doesNotContain(K1, "in-stock");
+        assertThat(ok(rest.get(SITE + "/device"))).hasSize(1);
+    }
+
+    @Test
+    void batchWithoutOpcNeedsTheOp() {
+        String batch = "var_Out: IMSI/KI\n001010000000101 " + K1;
+
+        assertThat(load("", batch).text()).contains("line 2", "give the OP");
+        assertThat(load("", batch, "Trimtab-Sim-Op", K2 + "0").text())
+                .contains("33 characters")
+                .doesNotContain(K2);
+        ok(load("", batch, "Trimtab-Sim-Op", OPC));
+
+        assertThat(configuration()).contains("\"op\":\"" + OPC);
+    }
+
+    @Test
+    void oneDamagedRowStoresNothing() {
+        ok(rest.put(SITE + "/sim-card/door", "{'imsi': '001010000000200', 'iccid': '8900100000000002001'}"));
+        String before = configuration();
+
+        Map.of(
+                        FILE + "001010000000101,,0,,\n",
+                        "line 4: line 2 has the same IMSI",
+                        FILE + "001010000000103,8900100000000002001,0,,\n",
+                        "line 4: card door has another IMSI",
+                        FILE + ",,0," + K1 + "," + OPC,
+                        "line 4: it has neither",
+                        FILE + ",8900100000000003009,0," + K1 + "," + OPC,
+                        "line 4: k: A card with keys needs an IMSI",
+                        "SIM ID,IMSI\nfine,001010000000104\nNot Fine,001010000000105",
+                        "line 3: ")
+                .forEach((file, cause) -> {
+                    Answer refused = load("", file);
+                    assertThat(refused.status()).as(refused.text()).isEqualTo(422);
+                    assertThat(refused.text()).contains(cause).doesNotContain(K1);
+                });
+
+        assertThat(configuration()).isEqualTo(before);
+    }
+
+    @Test
+    void unknownSiteOrGroupIsNamedAndNotCreated() {
+        assertThat(rest.post("/api/v1/targets/acme/sims/import?site=rome", FILE).status())
+                .isEqualTo(404);
+        assertThat(rest.post("/api/v1/targets/acme/sims/import?site=*", FILE).status())
+                .isEqualTo(400);
+        assertThat(rest.post("/api/v1/targets/probe/sims/import?site=berlin", FILE)
+                        .text())
+                .contains("need aether 2.1.0");
+        assertThat(load("&group=dogs", FILE).text()).contains("no device group dogs", "cameras, phones");
+        assertThat(load("&status=retired", FILE).status()).isEqualTo(400);
+    }
+
+    @Test
+    void rightsHoldAndAPreviewConfirmsNoGuess() {
+        ok(load("", FILE));
+
+        assertThat(as("reader", "berlin", FILE).status()).isEqualTo(403);
+        assertThat(as("stranger", "berlin", FILE).status()).isEqualTo(404);
+        assertThat(as("berliner", "paris", FILE).status()).isEqualTo(404);
+        JsonNode right = ok(as("writer", "berlin&dry-run", FILE));
+        JsonNode wrong = ok(as("writer", "berlin&dry-run", FILE.replace(K1, K2)));
+
+        assertThat(right.at("/cards/hidden").asInt()).isEqualTo(2);
+        assertThat(((ObjectNode) wrong).<JsonNode>without("time")).isEqualTo(((ObjectNode) right).without("time"));
+    }
+
+    @Test
+    void requestThatIsSentAgainAnswersAsTheFirst() {
+        JsonNode first = ok(load("&group=cameras&status=active", FILE, "Idempotency-Key", "box-7"));
+
+        assertThat(ok(load("&group=cameras&status=active", FILE, "Idempotency-Key", "box-7"))
+                        .path("transaction"))
+                .isEqualTo(first.path("transaction"));
+    }
+
+    private Answer as(String user, String site, String file) {
+        return rest.sendAs(RestFixture.basic(user), "POST", "/api/v1/targets/acme/sims/import?site=" + site, file);
+    }
+}

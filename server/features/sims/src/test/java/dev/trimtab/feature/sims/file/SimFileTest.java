@@ -1,0 +1,242 @@
+package dev.trimtab.feature.sims.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class SimFileTest {
+
+    private static final String IMSI = "001010000000101";
+    private static final String ICCID = "8900100000000001011";
+    private static final String K = "465b5ce8b199b49faa5f0a2ee238a6bc";
+    private static final String OPC = "cd63cb71954a9f4e48a5994e37a02baf";
+    private static final Map<Field, String> CARD =
+            Map.of(Field.IMSI, IMSI, Field.ICCID, ICCID, Field.K, K, Field.OPC, OPC);
+
+    private static String filled(String text) {
+        return text.replace("$IMSI", IMSI)
+                .replace("$ICCID", ICCID)
+                .replace("$K", K.toUpperCase(Locale.ROOT))
+                .replace("$OPC", OPC);
+    }
+
+    private static SimFile read(String text) {
+        return SimFile.read(filled(text).getBytes(UTF_8));
+    }
+
+    private static List<String> faults(SimFile file) {
+        var invalid = (Failure.Invalid)
+                file.faults().refusal(new TargetId("acme"), Path.ROOT).failure();
+        return invalid.violations().stream().map(Violation::message).toList();
+    }
+
+    private static void assertIsTheCard(SimFile file) {
+        assertThat(file.faults().isEmpty()).as(() -> faults(file).toString()).isTrue();
+        assertThat(file.cards()).extracting(Card::values).containsExactly(CARD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "IMSI,ICCID,PIN1,Ki,OPC\n$IMSI,$ICCID,0000,$K,$OPC\n",
+                "opc;KI;iccid;Imsi\r\n$OPC;$K;$ICCID;$IMSI\r\n\r\n;;;\r\n",
+                "IMSI\tICCID\tPIN 1\tKey (Ki)\tOPc (hex)\r$IMSI\t$ICCID\t\t$K\t0x$OPC",
+                "IMSI|ICCID|K|OPC|\n$IMSI|$ICCID|$K|$OPC|\n",
+                "IMSI:ICCID:K:OPC\n$IMSI:$ICCID:$K:$OPC\n",
+                "# IMSI   ICCID  KI OPC\n  $IMSI $ICCID\t$K   $OPC\n# end\n",
+                "\ufeffsep=;\nOrder 7, for the lab\n\"IMSI\"; \"ICCID\"; \"KI\"; \"OPC\"; \"Note\"\n'$IMSI; \"=\"\"$ICCID\"\"\"; \"$K\"; $OPC; \"a;\nb\"\n",
+                "IMSI,ICCID,KI,OP,OPC\n# first box\n$IMSI,$ICCIDF,$K,$K,$OPC\n\u001a",
+                "Quantity : 1\nvar_Out: ICCID/IMSI/PIN1/KI/OPC\n980001000000001010F1 080910100000001010 1234 $K $OPC\n",
+                "*OUTPUT\nVAR_OUT:IMSI/ICCID/Ki/OPc\n809$IMSI $ICCIDF $K $OPC\n*END\n"
+            })
+    void layoutsOfVendorsGiveTheSameCard(String text) {
+        assertIsTheCard(read(text));
+    }
+
+    @Test
+    void encodingsAreFoundOut() {
+        String text = filled("IMSI;ICCID;KI;OPC;Gerät\n$IMSI;$ICCID;$K;$OPC;x\n");
+        for (byte[] bytes : List.of(
+                ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE),
+                text.getBytes(StandardCharsets.UTF_16),
+                text.getBytes(StandardCharsets.UTF_16LE),
+                text.getBytes(StandardCharsets.UTF_16BE),
+                text.getBytes(StandardCharsets.ISO_8859_1))) {
+            assertIsTheCard(SimFile.read(bytes));
+            assertThat(SimFile.read(bytes).dropped()).containsExactly("Gerät");
+        }
+    }
+
+    @Test
+    void pinsAndAdministrativeKeysAreDroppedByName() {
+        SimFile file = read("IMSI,ICCID,ACC,PIN1,PUK1,Ki,OPC,ADM1,KIC1\n$IMSI,$ICCID,1,2,3,$K,$OPC,4,$K\n");
+
+        assertIsTheCard(file);
+        assertThat(file.dropped()).containsExactly("ACC", "PIN1", "PUK1", "ADM1", "KIC1");
+    }
+
+    @Test
+    void srsranHasNoHeader() {
+        SimFile file = read(
+                "# Name,Auth,IMSI,Key\nue1,mil,$IMSI,$K,op,$OPC,9001,000000001234,7,dynamic\nue2,xor,$IMSI,$K,opc,$OPC,8000,0,7,dynamic\nue3,mil");
+
+        assertThat(file.cards())
+                .extracting(Card::values)
+                .containsExactly(Map.of(
+                        Field.NAME,
+                        "ue1",
+                        Field.IMSI,
+                        IMSI,
+                        Field.K,
+                        K,
+                        Field.OP,
+                        OPC,
+                        Field.AMF,
+                        "9001",
+                        Field.SQN,
+                        "000000001234"));
+        assertThat(faults(file))
+                .containsExactly(
+                        "line 3: its algorithm is not mil; only Milenage is supported",
+                        "line 4: it does not have the 10 values of user_db.csv");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s\n", "[\n%s\n]"})
+    void open5gsHasBlanksInKeysAndADecimalSequenceNumber(String around) {
+        SimFile file = read(around.formatted("""
+                {"_id": {"$oid": "1"}, "imsi": "$IMSI", "msisdn": ["4912345"], "subscriber_status": 1, "slice": [{"sst": 1}],
+                 "security": {"k": "465B5CE8 B199B49F AA5F0A2E E238A6BC", "op": null, "opc": "$OPC", "sqn": {"$numberLong": "97"}}}"""));
+
+        assertThat(file.cards())
+                .extracting(Card::values)
+                .containsExactly(Map.of(
+                        Field.IMSI,
+                        IMSI,
+                        Field.K,
+                        K,
+                        Field.OPC,
+                        OPC,
+                        Field.SQN,
+                        "000000000061",
+                        Field.MSISDN,
+                        "4912345",
+                        Field.STATUS,
+                        "suspended"));
+        assertThat(file.dropped()).containsExactly("slice");
+    }
+
+    @Test
+    void workbookKeepsTextsAndRefusesRoundedNumbers() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var workbook = new Workbook(bytes, "test", "1.0")) {
+            Worksheet sheet = workbook.newWorksheet("Cards");
+            sheet.value(0, 0, "Order 7");
+            List<List<String>> rows =
+                    List.of(List.of("IMSI", "ICCID", "Ki", "OPc", "PIN"), List.of(IMSI, ICCID, K, OPC));
+            IntStream.range(0, 2)
+                    .forEach(row -> IntStream.range(0, rows.get(row).size())
+                            .forEach(column ->
+                                    sheet.value(row + 2, column, rows.get(row).get(column))));
+            sheet.value(4, 0, 208930100000001L);
+            sheet.value(4, 1, 8.900100000000001e18);
+        }
+
+        SimFile file = SimFile.read(bytes.toByteArray());
+
+        assertThat(file.cards()).extracting(Card::values).containsExactly(CARD, Map.of(Field.IMSI, "208930100000001"));
+        assertThat(faults(file)).singleElement().asString().startsWith("line 5: ICCID was rounded by a spreadsheet");
+        assertThatThrownBy(() -> SimFile.read(Arrays.copyOf(bytes.toByteArray(), 900)))
+                .hasMessageContaining("damaged XLSX");
+    }
+
+    @Test
+    void damagedRowsAreNamedWithLineAndCause() {
+        assertThat(
+                        faults(
+                                read(
+                                        "IMSI,ICCID,KI,OPC\n1010000000101,8.9001E+18,$K,$OPC\n\n$IMSI,$ICCID,$Kx,$OPC\n$IMSI,$ICCID\n$IMSI,$ICCID,\"$K")))
+                .containsExactly(
+                        "line 2: IMSI has 13 characters, and must have 14 or 15 digits; a spreadsheet may have dropped zeros at its start",
+                        "line 2: ICCID was rounded by a spreadsheet; take the vendor's own file, or format the column as text",
+                        "line 4: K has 33 characters, and must have 32 hexadecimal digits",
+                        "line 5: it has 2 values, and the header names 4",
+                        "line 6: a quotation mark in or below this line is not closed, or stands inside a value");
+        assertThat(faults(read("Quantity: 2\nvar_Out: IMSI/KI\n$IMSI $K\n")))
+                .containsExactly("line 1: the quantity is 2, and the file has 1 cards");
+        assertThat(faults(read("{\"imsi\": \"$IMSI\"}\n{\"imsi\": $K")))
+                .containsExactly("line 2: this is no valid JSON, or the file is cut off");
+    }
+
+    @Test
+    void filesThatCannotBeReadAreRefusedAsAWhole() {
+        Map.of(
+                        "",
+                        "names a column IMSI or ICCID",
+                        "$IMSI,$K,$OPC\n",
+                        "names a column IMSI or ICCID",
+                        "IMSI,KI\n",
+                        "has no cards",
+                        "IMSI,K,Ki\n$IMSI,$K,$K",
+                        "two columns for K",
+                        "var_Out: IMSI/EKI\n$IMSI $K",
+                        "encrypted with a transport key",
+                        "IMSI\0",
+                        "no text",
+                        "IMSI\n" + "$IMSI\n".repeat(SimFile.CARDS_MAX + 1),
+                        "more than 100000 cards")
+                .forEach((text, cause) -> assertThatThrownBy(() -> read(text))
+                        .isInstanceOf(FailureException.class)
+                        .hasMessageContaining(cause));
+    }
+
+    @Test
+    void noDamageCrashesTheReaderOrBringsAKeyIntoAMessage() {
+        List<String> files = List.of(
+                "IMSI,ICCID,KI,OPC\n$IMSI,$ICCID,$K,$OPC\n",
+                "var_Out: IMSI/KI\n$IMSI $K\n",
+                "ue1,mil,$IMSI,$K,opc,$OPC,8000,1,7,dynamic\n",
+                "{\"imsi\":\"$IMSI\",\"security\":{\"k\":\"$K\",\"opc\":\"$OPC\",\"sqn\":1}}");
+        var random = new Random(27);
+        String signs = ",;\"\n \t{}[]:/#'0x";
+        for (int i = 0; i < 10_000; i++) {
+            var text = new StringBuilder(filled(files.get(i % files.size())));
+            for (int left = random.nextInt(3); left >= 0; left--) {
+                int at = random.nextInt(text.length());
+                text.replace(at, at + random.nextInt(2), String.valueOf(signs.charAt(random.nextInt(signs.length()))));
+            }
+            assertThat(said(text.toString()))
+                    .as("%s", text)
+                    .doesNotContainIgnoringCase(K.substring(8, 20), OPC.substring(8, 20));
+        }
+    }
+
+    private static String said(String text) {
+        try {
+            SimFile file = read(text);
+            return (file.faults().isEmpty() ? "" : faults(file)) + " " + file.dropped() + file.notes();
+        } catch (FailureException e) {
+            return e.failure().message();
+        }
+    }
+}
