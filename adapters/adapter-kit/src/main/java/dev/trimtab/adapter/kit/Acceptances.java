@@ -38,6 +38,14 @@ interface Acceptances {
          */
         void write(Term term, SetRequest request, Supplier<String> json);
 
+        /** Whether {@link #write} puts configurations on a disk. */
+        default boolean keepsConfiguration() {
+            return false;
+        }
+
+        /** Keeps the term in the place of everything else, because the configuration is confidential. */
+        default void withhold(Term term) {}
+
         /** Nothing may be written afterwards. */
         void delete();
     }

@@ -16,8 +16,11 @@ import java.util.function.Supplier;
  * in Base64. A line with nothing but a term changes no configuration. Not thread-safe.
  */
 final class AcceptedFile implements Acceptances.OfTarget {
+    /** Stands in the first line for a confidential configuration. */
+    private static final String WITHHELD = "withheld";
+
     private final Path path;
-    private final Journal journal;
+    private Journal journal;
 
     AcceptedFile(Path path) {
         this.path = path;
@@ -39,7 +42,10 @@ final class AcceptedFile implements Acceptances.OfTarget {
         String first = content(lines.getFirst());
         String last = lines.getLast();
         return new Accepted(
-                Term.parse(last.substring(0, last.indexOf(' '))), first, since, !first.isEmpty() || !since.isEmpty());
+                Term.parse(last.substring(0, last.indexOf(' '))),
+                first.equals(WITHHELD) ? "" : first,
+                since,
+                !first.isEmpty() || !since.isEmpty());
     }
 
     private static String content(String line) {
@@ -54,6 +60,19 @@ final class AcceptedFile implements Acceptances.OfTarget {
         } catch (IOException e) {
             throw new UncheckedIOException("the accepted configuration cannot be written", e);
         }
+    }
+
+    @Override
+    public boolean keepsConfiguration() {
+        return true;
+    }
+
+    /** A new journal begins the file anew, now and with the next write. */
+    @Override
+    public void withhold(Term term) {
+        journal = new Journal(path);
+        write(term, SetRequest.getDefaultInstance(), () -> WITHHELD);
+        journal = new Journal(path);
     }
 
     @Override

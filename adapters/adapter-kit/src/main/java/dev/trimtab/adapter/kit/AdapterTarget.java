@@ -40,6 +40,9 @@ final class AdapterTarget {
     private boolean knowsItsPast;
 
     private boolean hasConfiguration;
+    /** Whether the file lacks the configuration, because that is confidential. */
+    private boolean isWithheld;
+
     private boolean isReminded;
     private boolean isReleased;
 
@@ -70,6 +73,7 @@ final class AdapterTarget {
                 id, tree, file, backend, accepted.term().compareTo(least) < 0 ? least : accepted.term());
         target.knowsItsPast = accepted.knowsItsPast();
         target.hasConfiguration = accepted.hasConfiguration();
+        target.isWithheld = file.keepsConfiguration() && accepted.knowsItsPast() && !accepted.hasConfiguration();
         return target;
     }
 
@@ -121,11 +125,22 @@ final class AdapterTarget {
             }
             TargetTree.Candidate candidate = tree.candidate(request);
             ChangeMarks marks = marks(request);
+            Configuration configuration = writer.write(candidate.root());
+            boolean isConfidential = file.keepsConfiguration() && backend.isConfidential(configuration);
+            if (reminder.isEmpty() && (isConfidential || (isWithheld && !hasConfiguration && !isWhole(request)))) {
+                throw new BackendRefusedException(
+                        "an adapter in a process of its own keeps no keys on its disk, and has to get them again after a restart: set connection/exclusive");
+            }
             backend.apply(
                     id,
-                    writer.write(candidate.root()),
+                    configuration,
                     new ChangeInfo(transaction(request), marks.getUndo(), marks.getUnconfirmed(), marks.getRevision()));
-            file.write(term, request, candidate::json);
+            if (isConfidential) {
+                file.withhold(term);
+            } else {
+                file.write(term, request, candidate::json);
+            }
+            isWithheld = isConfidential;
             candidate.commit();
             effects.ifPresent(answers -> answers.accepted(marks.getName()));
             hasConfiguration = true;
@@ -134,6 +149,13 @@ final class AdapterTarget {
         } finally {
             lock.unlock();
         }
+    }
+
+    private static boolean isWhole(SetRequest request) {
+        return request.getPrefix().getElemCount() == 0
+                && (request.getDeleteList().stream().anyMatch(path -> path.getElemCount() == 0)
+                        || request.getReplaceList().stream()
+                                .anyMatch(update -> update.getPath().getElemCount() == 0));
     }
 
     private static ChangeMarks marks(SetRequest request) {
@@ -271,7 +293,11 @@ final class AdapterTarget {
                     .asException();
         }
         if (order > 0) {
-            file.write(claimed, SetRequest.getDefaultInstance(), () -> knowsItsPast ? tree.json() : "");
+            if (isWithheld) {
+                file.withhold(claimed);
+            } else {
+                file.write(claimed, SetRequest.getDefaultInstance(), () -> knowsItsPast ? tree.json() : "");
+            }
             term = claimed;
         }
     }

@@ -52,6 +52,14 @@ public interface Backend extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Whether a configuration has secrets that must not be in the adapter's files. A process of its own then keeps none of it, resumes
+     * with an empty one, and waits for the server to send it again.
+     */
+    default boolean isConfidential(Configuration configuration) {
+        return false;
+    }
+
     /** Whether {@link #apply} returns before the systems have the change, and {@link #deliveries} says when they do. Always the same answer. */
     default boolean reportsDeliveries() {
         return false;

@@ -4,6 +4,8 @@ package dev.trimtab.adapter.kit;
 public final class BackendUnavailableException extends BackendException {
     private static final long serialVersionUID = 1;
 
+    private boolean isUnfinished;
+
     /** The system answered that it cannot do it now. */
     public BackendUnavailableException(String reason) {
         super(reason, null);
@@ -12,6 +14,18 @@ public final class BackendUnavailableException extends BackendException {
     /** The system did not answer. */
     public BackendUnavailableException(String reason, Throwable silence) {
         super(reason, silence);
+    }
+
+    /** Nothing has failed: the change takes longer than a request should, and goes on. The reason says how far it is. */
+    public static BackendUnavailableException unfinished(String progress) {
+        var unfinished = new BackendUnavailableException(progress);
+        unfinished.isUnfinished = true;
+        return unfinished;
+    }
+
+    /** Whether it was made by {@link #unfinished}. */
+    public boolean isUnfinished() {
+        return isUnfinished;
     }
 
     /** Whether the system did not answer at all. */

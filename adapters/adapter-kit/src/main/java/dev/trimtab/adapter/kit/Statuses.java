@@ -65,7 +65,13 @@ final class Statuses {
                 }
                 yield Status.ABORTED.withDescription(refused.reason()).asException(trailers);
             }
-            case BackendUnavailableException unavailable -> described(Status.UNAVAILABLE, unavailable.reason());
+            case BackendUnavailableException unavailable -> {
+                var trailers = new Metadata();
+                if (unavailable.isUnfinished()) {
+                    trailers.put(REFUSAL, SetExtension.REFUSAL_UNFINISHED);
+                }
+                yield Status.UNAVAILABLE.withDescription(unavailable.reason()).asException(trailers);
+            }
         };
     }
 

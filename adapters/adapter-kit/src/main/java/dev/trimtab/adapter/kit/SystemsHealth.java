@@ -91,6 +91,17 @@ public final class SystemsHealth {
                         : health(before, SystemStatus.WAITING, "a change is on its way to it", null));
     }
 
+    /** A system is in the middle of many writes. One that is unreachable stays so until some have succeeded, as does a refusal. */
+    public void underWay(TargetId target, URI system, String progress) {
+        change(
+                target,
+                system,
+                before -> before != null
+                                && (before.status == SystemStatus.UNREACHABLE || before.status == SystemStatus.REFUSED)
+                        ? before
+                        : health(before, SystemStatus.WAITING, progress, before == null ? null : before.refusal));
+    }
+
     /**
      * Says which objects at a system carry the adapter's mark, but are in neither its ledger nor the configuration. Replaces the last
      * call. The first 100 by name are shown for as long as the system is.

@@ -108,6 +108,13 @@ public final class KubeClient implements AutoCloseable {
         return version.asText();
     }
 
+    /** Whether it lists its APIs. Unlike the version, a server usually tells that only to those who are logged in. */
+    public boolean listsApis() throws BackendException {
+        return call("listing its APIs", () -> Optional.ofNullable(client.raw("/api")))
+                .filter(answer -> answer.contains("APIVersions"))
+                .isPresent();
+    }
+
     /** Server-side apply. It takes over the fields that others have changed; the answer is the object as the server holds it. */
     public ObjectNode apply(KubeKind kind, ObjectNode object) throws BackendException {
         String name = object.at("/metadata/name").asText();

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Says what a change writes at a core, and whether that restarts its address pools. */
 final class CorePreview {
@@ -20,8 +21,13 @@ final class CorePreview {
     static String of(CoreObjects objects, URI core, List<WantedObject> puts, List<ObjectKey> deletes) {
         Map<ObjectKind, Map<String, JsonNode>> accepted = new HashMap<>();
         var text = new StringBuilder();
-        boolean restarts = deletes.stream().anyMatch(key -> key.kind().isReadable());
-        for (WantedObject object : puts) {
+        List<ObjectKey> removed = deletes.stream().filter(key -> !isKeys(key)).toList();
+        boolean restarts = removed.stream().anyMatch(key -> key.kind().isReadable());
+        text.append(ofKeys(
+                "register the SIM keys of %s at %s, unless others have put keys there\n",
+                puts.stream().map(WantedObject::key), core));
+        for (WantedObject object :
+                puts.stream().filter(put -> !isKeys(put.key())).toList()) {
             ObjectKey key = object.key();
             JsonNode was = accepted.computeIfAbsent(key.kind(), kind -> objects.accepted(core, kind))
                     .get(key.name());
@@ -29,8 +35,24 @@ final class CorePreview {
             restarts |= key.kind().isReadable()
                     && (was == null || !ofSmf(key.kind(), was).equals(ofSmf(key.kind(), object.body())));
         }
-        deletes.forEach(key -> text.append("delete ").append(key).append('\n'));
+        removed.forEach(key -> text.append("delete ").append(key).append('\n'));
+        text.append(ofKeys(
+                "delete the SIM keys of %s at %s, with the sequence numbers, if Trimtab put them there\n",
+                deletes.stream(), core));
         return (restarts ? RESTART : "") + text;
+    }
+
+    private static boolean isKeys(ObjectKey key) {
+        return key.kind().equals(Kinds.SIM_KEYS);
+    }
+
+    /** One line for any number of cards. */
+    private static String ofKeys(String line, Stream<ObjectKey> keys, URI core) {
+        List<String> imsis =
+                keys.filter(CorePreview::isKeys).map(ObjectKey::name).toList();
+        return imsis.isEmpty()
+                ? ""
+                : line.formatted(imsis.size() == 1 ? "IMSI " + imsis.getFirst() : imsis.size() + " cards", core);
     }
 
     /** What the SMF is told of an object. It starts anew whenever any of that changes. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -30,17 +31,20 @@ final class DeviceGroups {
         return body;
     }
 
-    /** The subscribers behind the group's devices: those with an enabled card, in an enabled membership. */
+    /** The subscribers behind the group's devices: those with an active, enabled card, in an enabled membership. */
     private static Set<String> imsis(ConfigNode site, ConfigNode group) throws UntranslatableException {
         var imsis = new TreeSet<String>();
         for (ConfigNode member : group.list("device", "device-id")) {
             ConfigNode device = site.entry("device", "device-id", member, "device-id");
             if (member.isOn("enable") && device.has("sim-card")) {
                 ConfigNode card = site.entry("sim-card", "sim-id", device, "sim-card");
-                if (card.isOn("enable")) {
+                Optional<String> noService = SimCards.noService(card);
+                noService.ifPresent(card::notNeeded);
+                if (noService.isEmpty()) {
                     card.optionalText("imsi").ifPresent(imsis::add);
-                } else {
-                    card.notNeeded("The SIM card is disabled.");
+                    if (!SimCards.hasKeys(card)) {
+                        SimCards.tellNotSent(card);
+                    }
                 }
             }
         }

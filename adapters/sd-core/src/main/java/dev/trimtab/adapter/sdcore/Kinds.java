@@ -8,6 +8,9 @@ import java.util.Map;
 
 /** The kinds of objects of cores and user planes, and where they are. */
 final class Kinds {
+    /** Named by the IMSI; see {@link KeyWriter}. */
+    static final ObjectKind SIM_KEYS = new ObjectKind(0, "SIM keys", true);
+
     static final ObjectKind DEVICE_GROUP = new ObjectKind(1, "device group", true);
     static final ObjectKind NETWORK_SLICE = new ObjectKind(2, "network slice", true);
 
@@ -17,7 +20,7 @@ final class Kinds {
     /** Who may be registered at an AMF; see {@link Registrations}. */
     static final ObjectKind REGISTRATIONS = new ObjectKind(4, "registrations", false);
 
-    static final List<ObjectKind> ALL = List.of(DEVICE_GROUP, NETWORK_SLICE, USER_PLANE_SLICE, REGISTRATIONS);
+    static final List<ObjectKind> ALL = List.of(SIM_KEYS, DEVICE_GROUP, NETWORK_SLICE, USER_PLANE_SLICE, REGISTRATIONS);
 
     private static final Map<ObjectKind, String> PATHS = Map.of(
             DEVICE_GROUP, "/v1/device-group",

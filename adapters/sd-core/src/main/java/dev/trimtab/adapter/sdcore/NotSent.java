@@ -60,6 +60,12 @@ final class NotSent {
                 .ifUnused("It is not enabled in a slice at a core.", "/site/device-group")
                 .ifUnused("It has no SIM card, or is not enabled in a group of a slice at a core.", "/site/device")
                 .ifUnused("No device that is enabled in a slice at a core has it.", "/site/sim-card")
+                .ifUnused(
+                        "No core gets keys of this SIM card.",
+                        "/site/sim-card/keys",
+                        "/site/sim-card/keys/first-sqn",
+                        "/site/sim-card/keys/amf")
+                .ifUnused("The SIM card has no service.", "/site/sim-card/msisdn")
                 .ifUnused("The slice has no bit rate that a user plane could limit.", "/site/slice/mbr");
     }
 

@@ -12,6 +12,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import java.net.URI;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Ends the sessions of subscribers who lose their service, at the AMF. The object lists who is admitted at a site; the AMF is told only
@@ -22,6 +23,9 @@ final class Registrations {
 
     private final JsonHttp http;
     private final CoreObjects objects;
+
+    /** By the address of the core: those whose session was ended since the start, and who have not been admitted again. */
+    private final Map<String, Set<String>> ended = new ConcurrentHashMap<>();
 
     Registrations(JsonHttp http, CoreObjects objects) {
         this.http = http;
@@ -40,6 +44,7 @@ final class Registrations {
                 objects.accepted(key.endpoint(), key.kind()).getOrDefault(key.name(), MissingNode.getInstance());
         Set<String> left = Bodies.imsis(before);
         left.removeAll(Bodies.imsis(now));
+        ended(now.path("core").asText()).removeAll(Bodies.imsis(now));
         if (left.isEmpty()) {
             return;
         }
@@ -48,12 +53,23 @@ final class Registrations {
                 .values()
                 .forEach(group -> left.removeAll(Bodies.imsis(group)));
         for (String imsi : left) {
-            purge(URI.create(Kinds.uri(key) + "/imsi-" + imsi));
+            if (purge(URI.create(Kinds.uri(key) + "/imsi-" + imsi))) {
+                ended(before.path("core").asText()).add(imsi);
+            }
         }
     }
 
-    /** A failure is never a refusal: that would take the change back, and let the subscriber in again. */
-    private void purge(URI context) throws BackendException {
+    private Set<String> ended(String core) {
+        return ended.computeIfAbsent(core, _ -> ConcurrentHashMap.newKeySet());
+    }
+
+    /** Adds to a core's report whose sessions were ended. */
+    void annotate(URI core, ObjectNode report) {
+        ended(core.toString()).forEach(imsi -> Subscribers.entry(report, imsi).put(Subscribers.ENDED, true));
+    }
+
+    /** Answers whether there was a session. A failure is never a refusal: that would take the change back, and let the subscriber in again. */
+    private boolean purge(URI context) throws BackendException {
         Answer answer = http.send("DELETE", context, null);
         http.forgetUnanswered(context);
         boolean isNotRegistered =
@@ -63,5 +79,6 @@ final class Registrations {
                     "a session is not ended yet: " + context + " answered " + answer.status() + ": " + answer.reason()
                             + "; amf-endpoint has to be the AMF's service interface");
         }
+        return answer.isSuccess();
     }
 }

@@ -80,7 +80,8 @@ public final class SdCoreAdapter {
                 .<Login>map(file -> new CoreAccounts(file, new JsonHttp(http, Login.NONE, authorities)))
                 .orElse(Login.NONE);
         var client = new JsonHttp(http, login, authorities);
-        Subscribers subscribers = Subscribers.open(reports, client, Clock.systemUTC());
-        return new SdCoreClient(client, subscribers, patience.timeoutPerSubscriber());
+        var listings = new Listings(client, Clock.systemUTC(), patience.checkInterval());
+        Subscribers subscribers = Subscribers.open(reports, client, listings, Clock.systemUTC());
+        return new SdCoreClient(client, subscribers, listings, patience.timeoutPerSubscriber());
     }
 }

@@ -9,7 +9,9 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
+import dev.trimtab.adapter.kit.objects.BulkWriter;
 import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
@@ -17,15 +19,19 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Speaks to the configuration interfaces of cores and user planes. Thread-safe; calls block. */
 final class SdCoreClient implements SystemClient {
@@ -38,8 +44,11 @@ final class SdCoreClient implements SystemClient {
     private final CoreObjects objects;
     private final Registrations registrations;
     private final ForeignSlices foreign;
+    private final Listings listings;
+    private volatile @Nullable CoreKeys keys;
 
-    SdCoreClient(JsonHttp http, Subscribers subscribers, Duration timeoutPerSubscriber) {
+    SdCoreClient(JsonHttp http, Subscribers subscribers, Listings listings, Duration timeoutPerSubscriber) {
+        this.listings = listings;
         this.http = http;
         this.subscribers = subscribers;
         this.provisioning = new ProvisioningTime(http, timeoutPerSubscriber);
@@ -51,6 +60,16 @@ final class SdCoreClient implements SystemClient {
     @Override
     public void attach(ClientContext context) {
         objects.attach(context);
+        keys = new CoreKeys(http, listings, context);
+    }
+
+    private CoreKeys keys() {
+        return Objects.requireNonNull(keys, "not attached");
+    }
+
+    @Override
+    public Optional<BulkWriter> bulkWriter() {
+        return Optional.of(keys().writer());
     }
 
     @Override
@@ -130,7 +149,12 @@ final class SdCoreClient implements SystemClient {
         } else if (!isReplaced && answer.status() == 409 && key.kind().isReadable()) {
             answer = http.sendSlow("PUT", Kinds.uri(key), body, longer);
         }
+        listings.expire(key.endpoint());
         answer.orRefuse(key.toString());
+        CoreKeys attached = keys;
+        if (attached != null && key.kind().equals(Kinds.DEVICE_GROUP)) {
+            attached.known().unserved(key.endpoint()).removeAll(Bodies.imsis(body));
+        }
     }
 
     @Override
@@ -154,14 +178,17 @@ final class SdCoreClient implements SystemClient {
             answer.orRefuse(key.toString());
         }
         provisioning.noteDeleted(key);
+        listings.expire(key.endpoint());
         serveBystanders(key, MissingNode.getInstance());
     }
 
     @Override
-    public Map<ObjectKey, JsonNode> read(URI core, Collection<ObjectKey> keys) throws BackendException {
+    public Map<ObjectKey, JsonNode> read(URI core, Collection<ObjectKey> wanted) throws BackendException {
+        Map<Boolean, List<ObjectKey>> areKeys = wanted.stream()
+                .collect(Collectors.partitioningBy(key -> key.kind().equals(Kinds.SIM_KEYS)));
         Map<ObjectKind, Set<String>> names = new HashMap<>();
         Map<ObjectKey, JsonNode> held = new HashMap<>();
-        for (ObjectKey key : keys) {
+        for (ObjectKey key : areKeys.getOrDefault(false, List.of())) {
             if (!names.containsKey(key.kind())) {
                 names.put(key.kind(), objects.names(core, key.kind()));
             }
@@ -170,11 +197,18 @@ final class SdCoreClient implements SystemClient {
             }
         }
         held.forEach(provisioning::noteHeld);
+        List<ObjectKey> cards = areKeys.getOrDefault(true, List.of());
+        if (!cards.isEmpty()) {
+            held.putAll(keys().known().read(core, cards));
+        }
         return held;
     }
 
     @Override
     public boolean isHeld(JsonNode sent, JsonNode held) {
+        if (held.path(KeysAtCores.FOREIGN).asBoolean()) {
+            return true;
+        }
         if (!(sent instanceof ObjectNode body) || NETWORKS.stream().noneMatch(held::has)) {
             return SystemClient.super.isHeld(sent, held);
         }
@@ -212,25 +246,56 @@ final class SdCoreClient implements SystemClient {
                 serve(group);
                 foreign.served(group);
             }
-            return clashes;
+            serveNewMembers(core, wanted);
+            listMembers(core, wanted);
+            return Stream.of(clashes, keys().remarks().notReady(core, wanted))
+                    .flatMap(Optional::stream)
+                    .reduce((one, other) -> one + "; " + other);
         } catch (BackendRefusedException e) {
             return Optional.of(e.reason()); // no change was refused
         }
     }
 
+    /** Keys that came after their group give no service until it is written again. */
+    private void serveNewMembers(URI core, List<WantedObject> wanted) throws BackendException {
+        Set<String> unserved = keys().known().unserved(core);
+        for (WantedObject object : unserved.isEmpty() ? List.<WantedObject>of() : wanted) {
+            if (Membership.hasMember(object, unserved)) {
+                serve(object.key());
+            }
+        }
+    }
+
+    /** For the remarks about devices whose keys nobody has. */
+    private void listMembers(URI core, List<WantedObject> wanted) {
+        try {
+            if (!KeyRemarks.withoutKeys(wanted).isEmpty()) {
+                listings.of(core);
+            }
+        } catch (BackendException e) {
+            listings.forget(core); // an old list would name the wrong devices
+        }
+    }
+
     @Override
-    public List<Remark> remarks(URI core, Supplier<List<WantedObject>> accepted) {
-        return foreign.remarks(core, accepted);
+    public List<Remark> remarks(URI core, Supplier<List<WantedObject>> accepted, ConfigNode configuration) {
+        List<Remark> remarks = new ArrayList<>(foreign.remarks(core, accepted));
+        remarks.addAll(keys().remarks().remarks(core, accepted.get(), configuration));
+        return remarks;
     }
 
     @Override
     public void disconnect(URI core) {
         foreign.forget(core);
+        listings.forget(core);
     }
 
     @Override
     public JsonNode report(URI core) {
-        return subscribers.report(core);
+        return subscribers.report(core, report -> {
+            keys().annotate(core, report);
+            registrations.annotate(core, report);
+        });
     }
 
     @Override

@@ -71,8 +71,7 @@ public final class SdCoreTranslation implements Translation {
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             try {
                 NotSent.ofIsolation(slice);
-                Optional<URI> own = ownCore(slice);
-                Optional<URI> core = own.isPresent() ? own : endpoint(core(site, slice), "endpoint");
+                Optional<URI> core = coreOf(site, slice);
                 Optional<URI> home =
                         core.isPresent() || adapters.contains(UserPlaneAdapter.NAME) ? core : userPlane(site, slice);
                 if (core.isEmpty()) {
@@ -88,6 +87,12 @@ public final class SdCoreTranslation implements Translation {
             }
         }
         admitted.forEach((core, imsis) -> addRegistrations(site, core, imsis, wanted));
+        SimCards.addKeys(site, wanted);
+    }
+
+    @Override
+    public boolean isConfidential(JsonNode configuration) {
+        return SimCards.hasSecrets(configuration);
     }
 
     /** Only for the site's 5G core, if the site names its AMF. */
@@ -110,6 +115,7 @@ public final class SdCoreTranslation implements Translation {
         SharedInventory.settle(all);
         SliceMeters.settle(all);
         Collisions.tell(all);
+        CardOwners.settle(all);
         SharedBySlice.settle(all);
         OverlappingPools.tell(all);
         RuleRoom.settle(all);
@@ -202,6 +208,12 @@ public final class SdCoreTranslation implements Translation {
             }
         }
         return groups;
+    }
+
+    /** The core that serves a slice; empty if its site has none for it. */
+    static Optional<URI> coreOf(ConfigNode site, ConfigNode slice) throws UntranslatableException {
+        Optional<URI> own = ownCore(slice);
+        return own.isPresent() ? own : endpoint(core(site, slice), "endpoint");
     }
 
     private static ConfigNode core(ConfigNode site, ConfigNode slice) {

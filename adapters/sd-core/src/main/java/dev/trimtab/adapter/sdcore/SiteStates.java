@@ -26,7 +26,7 @@ final class SiteStates {
 
     private final Map<URI, JsonNode> reports;
 
-    /** Who has a device somewhere in the enterprise. */
+    /** Who has a device somewhere in the enterprise, or a card that is not active. */
     private final Set<String> owned = new HashSet<>();
 
     private final List<ImsiFormat> formats = new ArrayList<>();
@@ -41,6 +41,9 @@ final class SiteStates {
         List<ConfigNode> sites = configuration.list(SITES, "site-id");
         for (ConfigNode site : sites) {
             states.owned.addAll(Origins.imsis(site).values());
+            site.list("sim-card", "sim-id").stream()
+                    .filter(card -> !SimCards.status(card).equals("active"))
+                    .forEach(card -> card.optionalText("imsi").ifPresent(states.owned::add));
             ImsiFormat.of(site.container("imsi-definition")).ifPresent(states.formats::add);
         }
         ObjectNode state = JsonNodeFactory.instance.objectNode();
@@ -50,23 +53,12 @@ final class SiteStates {
     }
 
     private ObjectNode site(ConfigNode site) {
-        Map<String, JsonNode> subscribers = subscribers(site);
+        Map<String, JsonNode> remembered = subscribers(site);
+        Map<String, JsonNode> subscribers = new TreeMap<>(remembered);
+        subscribers.values().removeIf(subscriber -> subscriber.has(Subscribers.ABSENT));
         ObjectNode state = JsonNodeFactory.instance.objectNode().put("site-id", site.key("site-id"));
-        Map<String, Set<String>> subnets = subnets(site);
-        ArrayNode devices = state.putArray("device");
-        Origins.imsis(site).forEach((device, imsi) -> {
-            JsonNode subscriber = subscribers.get(imsi);
-            if (subscriber != null) {
-                ObjectNode seen = devices.addObject().put("device-id", device).putObject("state");
-                copy(subscriber, seen, "ip-address", "connected", "last-connected");
-                if (subscriber.has(Subscribers.REASON)) {
-                    seen.set("trimtab-subscribers:reason", subscriber.path(Subscribers.REASON));
-                }
-                if (isOutside(subscriber, subnets.getOrDefault(device, Set.of()))) {
-                    seen.put("trimtab-subscribers:outside-domain", true);
-                }
-            }
-        });
+        addDevices(site, remembered, state.putArray("device"));
+        addSessions(site, remembered, state.putArray("sim-card"));
         countConnected(site, subscribers, state);
         ArrayNode unknown = state.putArray("trimtab-subscribers:unknown-subscriber");
         Optional<ImsiFormat> format = ImsiFormat.of(site.container("imsi-definition"));
@@ -75,11 +67,50 @@ final class SiteStates {
                         || !one.getValue().path(Subscribers.SERVED).asBoolean());
         subscribers.forEach((imsi, subscriber) -> {
             boolean fits = format.filter(one -> one.fits(imsi)).isPresent();
-            if (Subscribers.isImsi(imsi) && !owned.contains(imsi) && (fits || (isAlone && isForeign(imsi)))) {
+            if (Subscribers.isImsi(imsi)
+                    && !owned.contains(imsi)
+                    && !subscriber.has(Subscribers.CONFIGURED)
+                    && (fits || (isAlone && isForeign(imsi)))) {
                 copy(subscriber, unknown.addObject().put("imsi", imsi), "first-seen", "connected");
             }
         });
         return state;
+    }
+
+    private void addDevices(ConfigNode site, Map<String, JsonNode> subscribers, ArrayNode devices) {
+        Map<String, Set<String>> subnets = subnets(site);
+        Map<String, String> imsis = Origins.imsis(site);
+        var checks = new DeviceChecks(site, reports);
+        for (ConfigNode device : site.list("device", "device-id")) {
+            String id = device.key("device-id");
+            JsonNode subscriber = subscribers.getOrDefault(imsis.getOrDefault(id, ""), MissingNode.getInstance());
+            ObjectNode entry = devices.addObject().put("device-id", id);
+            entry.set("trimtab-sim-cards:readiness", checks.of(device, subscriber));
+            if (!subscriber.isMissingNode() && !subscriber.has(Subscribers.ABSENT)) {
+                ObjectNode seen = entry.putObject("state");
+                copy(subscriber, seen, "ip-address", "connected", "last-connected");
+                if (subscriber.has(Subscribers.REASON)) {
+                    seen.set("trimtab-subscribers:reason", subscriber.path(Subscribers.REASON));
+                }
+                if (isOutside(subscriber, subnets.getOrDefault(id, Set.of()))) {
+                    seen.put("trimtab-subscribers:outside-domain", true);
+                }
+            }
+        }
+    }
+
+    /** Of the cards that have lost their service. */
+    private static void addSessions(ConfigNode site, Map<String, JsonNode> subscribers, ArrayNode cards) {
+        for (ConfigNode card : site.list("sim-card", "sim-id")) {
+            JsonNode subscriber =
+                    subscribers.getOrDefault(card.optionalText("imsi").orElse(""), MissingNode.getInstance());
+            boolean lasts = !subscriber.path("connected").asText("No").equals("No");
+            if (SimCards.noService(card).isPresent() && (lasts || subscriber.has(Subscribers.ENDED))) {
+                cards.addObject()
+                        .put("sim-id", card.key("sim-id"))
+                        .put("trimtab-sim-cards:session", subscriber.has(Subscribers.ENDED) ? "ended" : "lasts");
+            }
+        }
     }
 
     /** The subnets that each device is to get its address from. */
@@ -170,7 +201,10 @@ final class SiteStates {
                 .map(reports::get)
                 .filter(Objects::nonNull)
                 .flatMap(JsonNode::propertyStream)
-                .forEach(subscriber -> subscribers.put(subscriber.getKey(), subscriber.getValue()));
+                .forEach(subscriber -> subscribers.merge(
+                        subscriber.getKey(),
+                        subscriber.getValue(),
+                        (one, other) -> other.has(Subscribers.ABSENT) ? one : other));
         return subscribers;
     }
 

@@ -13,12 +13,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,26 +48,45 @@ final class Subscribers {
 
     static final String REASON = "reason";
 
+    /** The core neither lists the subscriber nor has it registered. The member only keeps what is known of the past. */
+    static final String ABSENT = "absent";
+
+    /** Some target has keys for the subscriber. */
+    static final String CONFIGURED = "configured";
+
+    static final String OTHER_KEYS = "other-keys";
+
+    /** The adapter has ended the subscriber's session. */
+    static final String ENDED = "ended";
+
+    /** The core did not answer this time. */
+    static final String STALE = "stale";
+
+    /** How long the last connection of a subscriber is remembered whom the core does not list any more. */
+    private static final Duration REMEMBERED = Duration.ofDays(90);
+
     /** The session that the address is of, so that it is asked for once; empty if the address is of none that exists. */
     static final String SESSION = "session";
 
     private final JsonHttp http;
+    private final Listings listings;
     private final Clock clock;
     private final CacheFile file;
     private final ObjectNode reports;
 
-    private Subscribers(JsonHttp http, Clock clock, CacheFile file, ObjectNode reports) {
+    private Subscribers(JsonHttp http, Listings listings, Clock clock, CacheFile file, ObjectNode reports) {
         this.http = http;
+        this.listings = listings;
         this.clock = clock;
         this.file = file;
         this.reports = reports;
     }
 
-    static Subscribers open(CacheFile file, JsonHttp http, Clock clock) throws IOException {
+    static Subscribers open(CacheFile file, JsonHttp http, Listings listings, Clock clock) throws IOException {
         Optional<byte[]> written = file.read();
         ObjectNode reports =
                 written.isPresent() ? (ObjectNode) JSON.readTree(written.get()) : JsonNodeFactory.instance.objectNode();
-        return new Subscribers(http, clock, file, reports);
+        return new Subscribers(http, listings, clock, file, reports);
     }
 
     /**
@@ -72,44 +94,39 @@ final class Subscribers {
      * the core does not tell.
      */
     Set<String> unserved(URI core) throws BackendException {
-        Set<String> unserved = new HashSet<>();
-        Set<String> served = new HashSet<>();
-        for (JsonNode subscriber : list(core)) {
-            (subscriber.path("plmnID").asText().isEmpty() ? unserved : served).add(imsi(subscriber.path("ueId")));
-        }
-        unserved.removeAll(served);
+        Listings.Listing listing = listings.of(core);
+        Set<String> unserved = new HashSet<>(listing.all());
+        unserved.removeAll(listing.served());
         return unserved;
     }
 
-    private JsonNode list(URI core) throws BackendException {
-        Answer answer = http.send("GET", api(core, "subscriber"), null);
-        return answer.isSuccess() ? answer.json() : JsonNodeFactory.instance.arrayNode();
+    /** The member of a report for a subscriber, who is added as absent if there is none. */
+    static ObjectNode entry(ObjectNode report, String imsi) {
+        return report.get(imsi) instanceof ObjectNode known
+                ? known
+                : report.putObject(imsi).put(ABSENT, true);
     }
 
     /** A core that does not answer still has its subscribers, but nobody knows who of them is connected. */
-    JsonNode report(URI core) {
+    JsonNode report(URI core, Consumer<ObjectNode> annotate) {
         try {
-            return ask(core);
+            return ask(core, annotate);
         } catch (BackendException e) {
             log.atDebug().addKeyValue("reason", e.reason()).log("core does not report");
             JsonNode last = before(core).deepCopy();
-            last.forEach(subscriber ->
-                    ((ObjectNode) subscriber).put(REASON, e.reason()).remove("connected"));
+            last.forEach(subscriber -> ((ObjectNode) subscriber)
+                    .put(REASON, e.reason())
+                    .put(STALE, true)
+                    .remove("connected"));
             return last;
         }
     }
 
-    private JsonNode ask(URI core) throws BackendException {
-        Set<String> known = new HashSet<>();
-        Set<String> served = new HashSet<>();
-        for (JsonNode subscriber : list(core)) {
-            String imsi = imsi(subscriber.path("ueId"));
-            known.add(imsi);
-            if (!subscriber.path("plmnID").asText().isEmpty()) {
-                served.add(imsi);
-            }
-        }
+    private JsonNode ask(URI core, Consumer<ObjectNode> annotate) throws BackendException {
         Registered registered = registered(core);
+        Listings.Listing listing = listings.of(core);
+        Set<String> known = new HashSet<>(listing.all());
+        Set<String> served = listing.served();
         known.addAll(registered.contexts().keySet());
         JsonNode before = before(core);
         ObjectNode now = JsonNodeFactory.instance.objectNode();
@@ -125,8 +142,26 @@ final class Subscribers {
                     imsi,
                     subscriber(sessions, before.path(imsi), registered, imsi).put(SERVED, served.contains(imsi)));
         }
+        before.forEachEntry((imsi, was) -> remember(now, imsi, was, registered));
+        annotate.accept(now);
         keep(core, now);
         return now;
+    }
+
+    /** A subscriber who loses service leaves the core's list. */
+    private void remember(ObjectNode now, String imsi, JsonNode was, Registered registered) {
+        if (now.has(imsi) || !was.has("last-connected")) {
+            return;
+        }
+        Instant last = was.path("connected").asText("No").equals("No")
+                ? Instant.parse(was.path("last-connected").asText())
+                : clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        if (last.plus(REMEMBERED).isAfter(clock.instant())) {
+            ObjectNode absent = entry(now, imsi).put("last-connected", last.toString());
+            if (!registered.problem().isEmpty()) {
+                absent.put(REASON, registered.problem());
+            }
+        }
     }
 
     private ObjectNode subscriber(Sessions sessions, JsonNode before, Registered registered, String imsi) {
@@ -174,7 +209,7 @@ final class Subscribers {
 
     private Registered registered(URI core) {
         try {
-            URI uri = api(core, "registered-ue-context");
+            URI uri = SubscriberApi.uri(core, "registered-ue-context");
             Map<String, JsonNode> contexts = new HashMap<>();
             http.send("GET", uri, null)
                     .orRefuse(uri.toString())
@@ -182,6 +217,9 @@ final class Subscribers {
                     .forEach(context -> contexts.put(imsi(context.path("Supi")), context));
             return new Registered(contexts, "");
         } catch (BackendException e) {
+            if (e instanceof BackendUnavailableException unavailable && unavailable.isSilence()) {
+                listings.expire(core); // an old list would hide that the whole core is down
+            }
             return new Registered(
                     Map.of(),
                     problem(
@@ -219,7 +257,7 @@ final class Subscribers {
                 return Optional.empty();
             }
             try {
-                Answer answer = http.send("GET", api(core, "ue-pdu-session-info/" + session), null);
+                Answer answer = http.send("GET", SubscriberApi.uri(core, "ue-pdu-session-info/" + session), null);
                 problem = "The core names no address for the device's session.";
                 return text(answer.orRefuse("the question").json(), "PDUAddress");
             } catch (BackendException e) {
@@ -250,11 +288,7 @@ final class Subscribers {
         return IMSI.matcher(id).matches();
     }
 
-    private static String imsi(JsonNode id) {
+    static String imsi(JsonNode id) {
         return id.asText().replaceFirst("^imsi-", "");
-    }
-
-    private static URI api(URI core, String call) {
-        return URI.create(core.toString().replaceFirst("/config$", "") + "/api/" + call);
     }
 }

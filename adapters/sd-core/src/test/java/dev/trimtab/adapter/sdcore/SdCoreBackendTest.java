@@ -266,7 +266,7 @@ class SdCoreBackendTest {
 
         assertThatExceptionOfType(BackendRefusedException.class)
                 .isThrownBy(() -> backend.apply(OTHER, new Configuration(configuration.deepCopy())))
-                .withMessageContaining("belongs to target acme");
+                .withMessageContaining("belongs to another target");
         assertThat(core.objects(Kind.NETWORK_SLICE)).hasSize(2);
     }
 

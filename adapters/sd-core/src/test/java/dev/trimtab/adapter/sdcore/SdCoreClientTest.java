@@ -36,9 +36,12 @@ class SdCoreClientTest {
         var group = new ObjectKey(Kinds.DEVICE_GROUP, address, "cameras");
         var http = new JsonHttp(new HttpPatience(Duration.ofSeconds(20), 2, Duration.ZERO), Login.NONE);
 
+        var listings = new Listings(http, Clock.systemUTC(), Duration.ZERO);
+
         try (var client = new SdCoreClient(
                 http,
-                Subscribers.open(new DurableFile(folder.resolve("subscribers")), http, Clock.systemUTC()),
+                Subscribers.open(new DurableFile(folder.resolve("subscribers")), http, listings, Clock.systemUTC()),
+                listings,
                 Duration.ZERO)) {
             client.delete(group);
             client.put(

@@ -210,6 +210,10 @@ final class Change {
     private BackendException failure() {
         String reasons =
                 failures.values().stream().map(BackendException::reason).collect(Collectors.joining("; "));
+        if (failures.values().stream()
+                .allMatch(failure -> failure instanceof BackendUnavailableException e && e.isUnfinished())) {
+            return BackendUnavailableException.unfinished(reasons);
+        }
         return failures.values().stream().anyMatch(BackendRefusedException.class::isInstance)
                 ? new BackendRefusedException(reasons)
                 : new BackendUnavailableException(reasons);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kit.Storage;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,11 @@ public interface ClientContext {
      */
     default Map<String, JsonNode> accepted(ObjectKind kind, URI endpoint) {
         return Map.of();
+    }
+
+    /** Where the client keeps what has to outlive an object. Its keys begin with {@code client/}. */
+    default Storage storage() {
+        throw new UnsupportedOperationException("this context has no storage");
     }
 
     /** Something changed at a system, or its watch broke. The kit checks it soon; calls that come meanwhile are merged. */

@@ -42,6 +42,10 @@ public final class Combination {
         default Map<String, JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
             return Map.of();
         }
+
+        default boolean isOfOthers(ObjectKey key) {
+            return false;
+        }
     }
 
     /** @param all gets the replacements and refusals */
@@ -93,6 +97,11 @@ public final class Combination {
     /** The same, by name. */
     public Map<String, JsonNode> ofOtherTargetsByName(ObjectKind kind, URI endpoint) {
         return held.ofOthers(kind, endpoint);
+    }
+
+    /** Whether another target has an object, or has begun to send it. */
+    public boolean isOfOtherTarget(ObjectKey key) {
+        return held.isOfOthers(key);
     }
 
     /** Gives a wanted object another body. The old one must not be changed: it is used again for the next configuration. */

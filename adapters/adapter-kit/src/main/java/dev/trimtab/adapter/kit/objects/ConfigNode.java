@@ -69,6 +69,11 @@ public final class ConfigNode {
         return new ConfigNode(json, path, lists, reads, into);
     }
 
+    /** The same node, to look something up: what is read at and below it does not count as sent. */
+    public ConfigNode unaccounted() {
+        return using(null);
+    }
+
     JsonNode json() {
         return json;
     }

@@ -40,10 +40,19 @@ final class Driver {
     private final Duration repeatAfter;
     private final Clock clock;
     private final Refusals refusals;
+    private final Portions portions;
     private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
 
     /** @param repeatAfter how old news must be before they are told again to a system that does not say whether it has them */
-    Driver(URI system, SystemClient client, Ledgers ledgers, Fence fence, Duration repeatAfter, Clock clock) {
+    Driver(
+            URI system,
+            SystemClient client,
+            Ledgers ledgers,
+            Fence fence,
+            Duration repeatAfter,
+            Clock clock,
+            Portions portions) {
+        this.portions = portions;
         this.fence = fence;
         this.system = system;
         this.client = client;
@@ -69,18 +78,23 @@ final class Driver {
         var plan = new Plan(refusals.due(whole.puts(), refused), whole.returned(), whole.deletes());
         if (!plan.isEmpty()) {
             client.check(endpoint, plan.puts(), plan.deletes());
-            Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, plan.puts());
+            portions.put(target, endpoint, plan, goal);
+        }
+        Plan rest = portions.rest(plan);
+        if (!rest.isEmpty()) {
+            Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, rest.puts());
             Map<ObjectKey, JsonNode> read = readDoubtful(ledger, endpoint, present);
             read.putAll(found);
             List<WantedObject> harmed = client.harmed(
                     Lazy.map(() -> held(ledger, endpoint, read)),
                     Lazy.list(() -> at(endpoint, goal.all(), overwritten)));
-            Map<ObjectKey, WantedObject> originals = others.originals(ledger, endpoint, plan.deletes());
+            Map<ObjectKey, WantedObject> originals = others.originals(ledger, endpoint, rest.deletes());
             fence.check();
             try (var writes = new Writes(client, ledger, fence, endpoint, goal.transaction())) {
-                new Run(target, plan, writes, refused).carryOut(harmed, found, originals);
+                new Run(target, rest, writes, refused).carryOut(harmed, found, originals);
             }
         }
+        portions.delete(target, endpoint, plan, goal);
         if (!refused.isEmpty()) {
             throw new BackendRefusedException(String.join("; ", refused));
         }
@@ -249,7 +263,9 @@ final class Driver {
     private Map<ObjectKey, JsonNode> readDoubtful(Ledger ledger, URI endpoint, List<ObjectKey> keys)
             throws BackendException {
         List<ObjectKey> doubtful = keys.stream()
-                .filter(key -> key.kind().isReadable() && ledger.accepted(key).isEmpty())
+                .filter(key -> key.kind().isReadable()
+                        && !portions.has(key)
+                        && ledger.accepted(key).isEmpty())
                 .toList();
         return doubtful.isEmpty() ? new HashMap<>() : new HashMap<>(client.read(endpoint, doubtful));
     }
@@ -274,8 +290,11 @@ final class Driver {
     void compare(TargetId target, URI endpoint, Runnable pause) throws BackendException {
         Ledger ledger = ledgers.of(target);
         List<ObjectKey> readable = new ArrayList<>();
+        List<ObjectKey> bulk = new ArrayList<>();
         for (ObjectKey key : present(ledger, endpoint)) {
-            if (key.kind().isReadable()) {
+            if (portions.has(key)) {
+                bulk.add(key);
+            } else if (key.kind().isReadable()) {
                 readable.add(key);
             } else {
                 repeat(ledger, key);
@@ -284,6 +303,9 @@ final class Driver {
         for (int from = 0; from < readable.size(); from += READ_AT_ONCE) {
             compare(ledger, endpoint, readable.subList(from, Math.min(from + READ_AT_ONCE, readable.size())));
             pause.run();
+        }
+        if (!bulk.isEmpty()) {
+            compare(ledger, endpoint, bulk);
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kit.Storage;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,10 @@ final class LedgerContext implements ClientContext {
     private final Map<String, ObjectKind> kinds;
     private final Consumer<URI> onChange;
     private final Fence fence;
+    private final Storage storage;
 
-    LedgerContext(Ledgers ledgers, List<ObjectKind> kinds, Consumer<URI> onChange, Fence fence) {
+    LedgerContext(Ledgers ledgers, List<ObjectKind> kinds, Consumer<URI> onChange, Fence fence, Storage storage) {
+        this.storage = storage;
         this.fence = fence;
         this.ledgers = ledgers;
         this.kinds = kinds.stream().collect(Collectors.toMap(ObjectKind::name, kind -> kind));
@@ -54,6 +57,11 @@ final class LedgerContext implements ClientContext {
     @Override
     public Fence fence() {
         return fence;
+    }
+
+    @Override
+    public Storage storage() {
+        return storage;
     }
 
     @Override

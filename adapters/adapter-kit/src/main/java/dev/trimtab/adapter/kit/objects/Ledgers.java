@@ -25,9 +25,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The ledgers of all targets. An object of a system belongs to one target only. Thread-safe. */
 final class Ledgers {
+    private static final Logger log = LoggerFactory.getLogger(Ledgers.class);
     private static final String SUFFIX = ".ledger";
 
     private final Function<TargetId, LedgerStore> stores;
@@ -151,6 +154,12 @@ final class Ledgers {
             public Map<String, JsonNode> ofOthers(ObjectKind kind, URI endpoint) {
                 return settled(kind, endpoint, owner -> !owner.equals(target));
             }
+
+            @Override
+            public boolean isOfOthers(ObjectKey key) {
+                TargetId owner = owners.get(key);
+                return owner != null && !owner.equals(target) && of(owner).knows(key);
+            }
         };
     }
 
@@ -171,11 +180,13 @@ final class Ledgers {
         Ledger ledger = of(owner);
         ledger.tidy();
         if (ledger.isGone(key)) {
-            throw new BackendUnavailableException(key + " was deleted for target " + owner
-                    + ", but a request for it got no answer and may still arrive");
+            throw new BackendUnavailableException(
+                    key + " was deleted for another target, but a request for it got no answer and may still arrive");
         }
         if (ledger.knows(key)) {
-            throw new BackendRefusedException(key + " belongs to target " + owner);
+            // The refusal reaches people who may not learn of other targets.
+            log.atInfo().addKeyValue("object", key).addKeyValue("owner", owner).log("another target wants an object");
+            throw new BackendRefusedException(key + " belongs to another target");
         }
     }
 

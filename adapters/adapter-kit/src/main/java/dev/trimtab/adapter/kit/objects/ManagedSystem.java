@@ -65,7 +65,8 @@ final class ManagedSystem implements AutoCloseable {
             Ledgers ledgers,
             SystemsHealth health,
             AllowedHosts hosts,
-            Fence fence) {
+            Fence fence,
+            Runnable wake) {
         this.address = address;
         this.isForgotten = isForgotten;
         this.settleTime = settings.settleTime();
@@ -74,8 +75,12 @@ final class ManagedSystem implements AutoCloseable {
         this.health = health;
         this.fence = fence;
         this.leftBehind = new LeftBehind(address, client, health, clock);
+        var portions = new Portions(address, client.bulkWriter(), ledgers, health, settings.checkInterval(), wake);
         this.endpoints = new Endpoints(
-                address, ledgers, new Driver(address, client, ledgers, fence, settings.repeatAfter(), clock), hosts);
+                address,
+                ledgers,
+                new Driver(address, client, ledgers, fence, settings.repeatAfter(), clock, portions),
+                hosts);
     }
 
     /** Makes the system and what is behind it hold exactly these objects of a target. */

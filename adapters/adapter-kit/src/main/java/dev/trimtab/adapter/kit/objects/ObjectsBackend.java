@@ -71,6 +71,7 @@ public final class ObjectsBackend implements Backend {
     private final Map<TargetId, TargetTranslator> effectTranslators = new ConcurrentHashMap<>();
     private final Fence fence;
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
+    private final Map<TargetId, TranslatedState> states = new ConcurrentHashMap<>();
     private final Map<TargetId, Map<URI, Recovery>> recoveries = new ConcurrentHashMap<>();
     /** What the systems that did not accept a target's last change were to hold, if that change was refused. */
     private final Map<TargetId, Map<URI, Attempt>> failed = new ConcurrentHashMap<>();
@@ -177,7 +178,7 @@ public final class ObjectsBackend implements Backend {
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
         }
-        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake, fence));
+        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake, fence, storage));
     }
 
     @Override
@@ -276,6 +277,11 @@ public final class ObjectsBackend implements Backend {
     }
 
     @Override
+    public boolean isConfidential(Configuration configuration) {
+        return translation.isConfidential(configuration.json());
+    }
+
+    @Override
     public boolean wantsEachTransaction() {
         return client.wantsEachTransaction();
     }
@@ -339,7 +345,9 @@ public final class ObjectsBackend implements Backend {
                                 () -> translator(target, new HashMap<>(), ledgers.heldFor(target))
                                         .remarks(accepted)));
         Ledger ledger = ledgers.of(target);
-        ledger.presentSystems().forEach(system -> remarks.addAll(client.remarks(system, () -> ledger.settled(system))));
+        ledger.presentSystems()
+                .forEach(system -> remarks.addAll(
+                        client.remarks(system, () -> ledger.settled(system), ConfigNode.root(accepted))));
         return remarks;
     }
 
@@ -374,6 +382,7 @@ public final class ObjectsBackend implements Backend {
         translators.remove(target);
         effectTranslators.remove(target);
         configurations.remove(target);
+        states.remove(target);
         recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));
         ledgers.of(target).save();
         recoveries.remove(target);
@@ -441,7 +450,16 @@ public final class ObjectsBackend implements Backend {
                 .presentSystems()
                 .forEach(address -> reports.put(address, watched(address).report()));
         JsonNode configuration = configurations.getOrDefault(target, MissingNode.getInstance());
-        ObjectNode state = translation.state(ConfigNode.root(configuration), reports);
+        ObjectNode translated = states.compute(
+                        target,
+                        (_, known) -> known != null && known.isOf(configuration, reports)
+                                ? known
+                                : new TranslatedState(
+                                        configuration,
+                                        reports,
+                                        translation.state(ConfigNode.root(configuration), reports)))
+                .state();
+        ObjectNode state = translated.objectNode().setAll(translated);
         return state.set("trimtab-adapter:systems", health.systems(target)).toString();
     }
 
@@ -499,7 +517,15 @@ public final class ObjectsBackend implements Backend {
     private synchronized Watched watch(URI address) {
         return systems.computeIfAbsent(address, _ -> {
             var system = new ManagedSystem(
-                    address, forgotten.contains(address), settings, client, ledgers, health, hosts, fence);
+                    address,
+                    forgotten.contains(address),
+                    settings,
+                    client,
+                    ledgers,
+                    health,
+                    hosts,
+                    fence,
+                    () -> wake(address));
             var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {
                 watched.watch().start();

@@ -162,6 +162,11 @@ public interface SystemClient extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Who writes the kind of which a change may have thousands, if there is one. Always the same answer. */
+    default Optional<BulkWriter> bulkWriter() {
+        return Optional.empty();
+    }
+
     /** See {@link dev.trimtab.adapter.kit.Backend#wantsEachTransaction}. */
     default boolean wantsEachTransaction() {
         return false;
@@ -209,6 +214,15 @@ public interface SystemClient extends AutoCloseable {
      */
     default List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted) {
         return List.of();
+    }
+
+    /**
+     * As {@link #remarks(URI, Supplier)}, for a client whose remarks are about nodes that are the origin of no object.
+     *
+     * @param configuration what the target accepted last
+     */
+    default List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted, ConfigNode configuration) {
+        return remarks(system, accepted);
     }
 
     /**

@@ -36,6 +36,11 @@ public interface Translation {
         return this;
     }
 
+    /** See {@link dev.trimtab.adapter.kit.Backend#isConfidential}. Not for systems that converge in the background. */
+    default boolean isConfidential(JsonNode configuration) {
+        return false;
+    }
+
     /** Settles what concerns the objects of several parts. Called for every configuration, after its parts are translated. */
     default void combine(Combination all) {}
 

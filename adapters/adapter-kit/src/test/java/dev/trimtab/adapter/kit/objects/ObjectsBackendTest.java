@@ -351,7 +351,7 @@ class ObjectsBackendTest {
 
         assertThatExceptionOfType(BackendRefusedException.class)
                 .isThrownBy(() -> backend.apply(new TargetId("other"), new Configuration(house.deepCopy())))
-                .withMessageContaining("belongs to target house");
+                .withMessageContaining("belongs to another target");
     }
 
     @Test

@@ -1,0 +1,141 @@
+package dev.trimtab.adapter.sdcore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.adapter.kit.objects.Wanted;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Says which cards have service, and which cores are to have their keys. */
+final class SimCards {
+
+    static final String STATUS = "trimtab-sim-cards:status";
+    static final String KEYS = "trimtab-sim-cards:keys";
+    static final String MSISDN = "trimtab-sim-cards:msisdn";
+
+    /** SEQ 1 with IND 0: the lowest number that a new card accepts. Source: 3GPP TS 33.102, C.3.2. */
+    private static final String FIRST_SQN = "000000000020";
+
+    private static final String MASK = "(secret)";
+
+    private SimCards() {}
+
+    static String status(ConfigNode card) {
+        return card.optionalText(STATUS).orElse("active");
+    }
+
+    /** Why a card gets no service; empty if it does. */
+    static Optional<String> noService(ConfigNode card) {
+        boolean isEnabled = card.isOn("enable");
+        return switch (status(card)) {
+            case "active" -> isEnabled ? Optional.empty() : Optional.of("The SIM card is disabled.");
+            case "in-stock" -> Optional.of("The SIM card is in stock.");
+            default -> Optional.of("The SIM card is " + status(card) + ".");
+        };
+    }
+
+    static boolean hasKeys(ConfigNode card) {
+        return card.container(KEYS).has("k");
+    }
+
+    /** Whether any card of a configuration has a secret leaf. */
+    static boolean hasSecrets(JsonNode configuration) {
+        return configuration
+                .path("onf-site:site")
+                .valueStream()
+                .flatMap(site -> site.path("sim-card").valueStream())
+                .anyMatch(card -> card.has(MSISDN)
+                        || card.path(KEYS).has("k")
+                        || card.path(KEYS).has("first-sqn"));
+    }
+
+    /** Says what SD-Core does not take of a card that it gets. */
+    static void tellNotSent(ConfigNode card) {
+        card.notSent(MSISDN, "SD-Core's call for a subscriber takes no phone number.");
+        ConfigNode keys = card.container(KEYS);
+        if (keys.has("amf") && !keys.optionalText("amf").orElseThrow().equals("8000")) {
+            keys.differs("amf", "8000", "SD-Core has one authentication management field for all cards.");
+        }
+    }
+
+    /** Keys go to the cores of the slices that the card's device is in, enabled or not. Without any, they go to the site's core. */
+    static void addKeys(ConfigNode site, Wanted wanted) {
+        ConfigNode quiet = site.unaccounted();
+        if (quiet.list("sim-card", "sim-id").stream().noneMatch(SimCards::hasKeys)) {
+            return;
+        }
+        List<ConfigNode> cards = site.list("sim-card", "sim-id").stream()
+                .filter(SimCards::hasKeys)
+                .toList();
+        try {
+            Set<URI> ofSite = coreOfSite(site);
+            Map<String, Set<URI>> ofSlices = coresOfCards(quiet);
+            for (ConfigNode card : cards) {
+                add(card, ofSlices.getOrDefault(card.unaccounted().key("sim-id"), ofSite), wanted);
+            }
+        } catch (UntranslatableException e) {
+            wanted.refuse(cards.stream().map(ConfigNode::path).toList(), e);
+        }
+    }
+
+    private static void add(ConfigNode card, Set<URI> cores, Wanted wanted) throws UntranslatableException {
+        String status = status(card.unaccounted());
+        if (cores.isEmpty() || status.equals("in-stock") || status.equals("retired")) {
+            return;
+        }
+        if (noService(card).isEmpty()) {
+            tellNotSent(card);
+        }
+        String imsi = card.text("imsi");
+        ConfigNode keys = card.container(KEYS);
+        String k = digits(keys, "k");
+        String opc = keys.has("op") ? SimKeys.opc(k, digits(keys, "op")) : digits(keys, "opc");
+        long first = Long.parseLong(keys.has("first-sqn") ? digits(keys, "first-sqn") : FIRST_SQN, 16);
+        ObjectNode body = JsonNodeFactory.instance.objectNode().set(SimKeys.MEMBER, new SimKeys(imsi, k, opc, first));
+        cores.forEach(core ->
+                wanted.add(new WantedObject(new ObjectKey(Kinds.SIM_KEYS, core, imsi), core, card.path(), body)));
+    }
+
+    /** Only a preview has the mask, and it shows no value. */
+    private static String digits(ConfigNode keys, String leaf) throws UntranslatableException {
+        String text = keys.text(leaf);
+        return text.equals(MASK) ? "0".repeat(32) : text;
+    }
+
+    private static Set<URI> coreOfSite(ConfigNode site) throws UntranslatableException {
+        ConfigNode services = site.container("connectivity-service");
+        ConfigNode core = services.container(services.container("core-5g").has("endpoint") ? "core-5g" : "core-4g");
+        return SdCoreTranslation.endpoint(core, "endpoint").map(Set::of).orElse(Set.of());
+    }
+
+    /** By {@code sim-id}. */
+    private static Map<String, Set<URI>> coresOfCards(ConfigNode site) throws UntranslatableException {
+        Map<String, Set<URI>> cores = new HashMap<>();
+        for (ConfigNode slice : site.list("slice", "slice-id")) {
+            URI core = SdCoreTranslation.coreOf(site, slice).orElse(null);
+            if (core == null) {
+                continue;
+            }
+            for (ConfigNode use : slice.list("device-group", "device-group")) {
+                ConfigNode group = site.entry("device-group", "device-group-id", use, "device-group");
+                for (ConfigNode member : group.list("device", "device-id")) {
+                    site.entry("device", "device-id", member, "device-id")
+                            .optionalText("sim-card")
+                            .ifPresent(card -> cores.computeIfAbsent(card, _ -> new HashSet<>())
+                                    .add(core));
+                }
+            }
+        }
+        return cores;
+    }
+}
