@@ -1,38 +1,68 @@
 package dev.trimtab.cli;
 
-import java.util.Map;
-import java.util.Set;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** The commands in {@code trimtab --help}: first those that run a program, then the clients of a server. */
+/** The commands in {@code trimtab --help}: the first steps, then all commands by the job that they are for. */
 final class CommandList implements IHelpSectionRenderer {
     private static final int NAME_COLUMN = 20;
 
-    private final Set<String> local;
+    private static final String FIRST_STEPS = """
 
-    CommandList(Set<String> local) {
-        this.local = local;
+            First steps:
+              1. trimtab up                   starts a server, and prints its portal's address and a password
+              2. trimtab login --user admin   logs in, in a second terminal
+              3. trimtab targets              lists what can be configured
+            Or watch it work first, with simulated backends: trimtab demo
+            """;
+
+    /** A heading with its commands. */
+    record Job(String title, List<String> commands) {
+        Job(String title, String commands) {
+            this(title, List.of(commands.split(" ", -1)));
+        }
     }
+
+    /** Every command that is not hidden is in one. */
+    static final List<Job> JOBS = List.of(
+            new Job("Start", "demo up login logout completion"),
+            new Job("See how things are", "status targets alarms dials watch"),
+            new Job("Read a configuration", "get explain pick"),
+            new Job("Change it", "set delete edit apply diff allocate call sims"),
+            new Job("Review and undo", "transactions compare blame rollback pending requests approvals"),
+            new Job("Connect backends and models", "import drift accounting credentials models migrate"),
+            new Job("Automate", "rollouts workflows loops"),
+            new Job("Keep it in Git", "export plan git authority seal recover"),
+            new Job("Manage people", "users service-accounts password policy audit"),
+            new Job("Operate the server", "backup restore cluster reset-password sd-core plugin-host"));
 
     @Override
     public String render(Help help) {
-        return "%nRun it:%n%s%nUse a server that runs:%n%s".formatted(table(help, true), table(help, false));
+        var text = new StringBuilder(FIRST_STEPS);
+        JOBS.forEach(job -> text.append("%n%s:%n%s".formatted(job.title(), table(help, job))));
+        return text.toString();
     }
 
-    private Help.TextTable table(Help help, boolean ofLocal) {
+    /** The first sentence of a command's description. */
+    static String summary(CommandSpec command) {
+        return command.usageMessage().description()[0].split("(?<=\\.) ", 2)[0];
+    }
+
+    private static Help.TextTable table(Help help, Job job) {
         Help.TextTable table = Help.TextTable.forColumns(
                 help.colorScheme(),
                 new Help.Column(NAME_COLUMN, 2, Help.Column.Overflow.SPAN),
                 new Help.Column(help.commandSpec().usageMessage().width() - NAME_COLUMN, 0, Help.Column.Overflow.WRAP));
         table.indentWrappedLines = 0;
-        for (Map.Entry<String, Help> command : help.subcommands().entrySet()) {
-            if (local.contains(command.getKey()) == ofLocal) {
-                String description =
-                        command.getValue().commandSpec().usageMessage().description()[0];
-                table.addRowValues(command.getKey(), description.split("(?<=\\.) ", 2)[0]);
-            }
-        }
+        job.commands().stream()
+                .map(help.commandSpec().subcommands()::get)
+                .filter(Objects::nonNull)
+                .map(CommandLine::getCommandSpec)
+                .forEach(command -> table.addRowValues(command.name(), summary(command)));
         return table;
     }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** {@code completion}. */
 @Command(
         name = "completion",
-        description = "Prints a script for bash and zsh that completes commands, options, targets, paths and values.",
+        description = "Prints a script for bash and zsh that completes commands, options, names, paths and values.",
         footer = {"", "Use it: source <(trimtab completion)"})
 final class CompletionCommand implements Callable<Integer> {
     private static final String SCRIPT = """

@@ -2,6 +2,7 @@ package dev.trimtab.cli;
 
 import dev.trimtab.cli.account.AccountsCommand;
 import dev.trimtab.cli.account.LoginCommand;
+import dev.trimtab.cli.account.LogoutCommand;
 import dev.trimtab.cli.account.PasswordCommand;
 import dev.trimtab.cli.account.PolicyCommand;
 import dev.trimtab.cli.alarm.AlarmsCommand;
@@ -28,6 +29,7 @@ import dev.trimtab.cli.gitops.GitCommand;
 import dev.trimtab.cli.gitops.PlanCommand;
 import dev.trimtab.cli.gitops.RecoverCommand;
 import dev.trimtab.cli.gitops.SealCommand;
+import dev.trimtab.cli.grammar.Grammar;
 import dev.trimtab.cli.history.AuditCommand;
 import dev.trimtab.cli.history.BlameCommand;
 import dev.trimtab.cli.history.CompareCommand;
@@ -41,6 +43,7 @@ import dev.trimtab.cli.loop.LoopsCommand;
 import dev.trimtab.cli.model.ModelsCommand;
 import dev.trimtab.cli.request.RequestsCommand;
 import dev.trimtab.cli.rollout.RolloutCommand;
+import dev.trimtab.cli.sim.SimsCommand;
 import dev.trimtab.cli.target.AccountingCommand;
 import dev.trimtab.cli.target.DriftCommand;
 import dev.trimtab.cli.target.ImportCommand;
@@ -69,7 +72,11 @@ import picocli.CommandLine.TypeConversionException;
         description = "Trimtab, a model-driven runtime-control server.",
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "",
-        footer = {"", "Each command has --help. The clients of a server have -o json for programs."})
+        footer = {
+            "",
+            "A noun such as 'targets' takes 'list' and 'show NAME', in the singular too. -t names a target.",
+            "Each command has --help. The clients of a server have -o json for programs."
+        })
 public final class Main implements Callable<Integer> {
     static final String NAME = "trimtab";
     /** What the JVM makes of the bytes of an argument that it cannot decode. */
@@ -121,18 +128,18 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Of a command line that begins with a command, only that one is built: building all takes longer than most commands do. */
-    private static CommandLine commandLine(Terminal terminal, String... words) {
+    static CommandLine commandLine(Terminal terminal, String... words) {
         Map<String, Supplier<Object>> local = LocalCommands.all();
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>(local);
         commands.putAll(clientCommands(terminal));
         var all = new CommandLine(new Main());
-        Supplier<Object> asked = words.length == 0 ? null : commands.get(words[0]);
-        if (asked == null) {
-            commands.values().forEach(command -> all.addSubcommand(command.get()));
-        } else {
-            all.addSubcommand(asked.get());
-        }
-        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList(local.keySet()));
+        String first = words.length == 0 ? "" : Grammar.nameOf(words[0]);
+        commands.forEach((name, maker) -> {
+            if (name.equals(first) || !commands.containsKey(first)) {
+                all.addSubcommand(Grammar.build(name, maker));
+            }
+        });
+        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
         all.getSubcommands().forEach((name, command) -> {
             if (!local.containsKey(name)) {
                 explainExitCodes(command);
@@ -148,10 +155,11 @@ public final class Main implements Callable<Integer> {
                 .setParameterExceptionHandler(failures);
     }
 
-    /** Each client command by its name, in the order of the help. */
+    /** Each client command by its name. {@link CommandList#JOBS} gives it a place in the help. */
     private static Map<String, Supplier<Object>> clientCommands(Terminal terminal) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put(Failures.LOGIN, () -> new LoginCommand(terminal));
+        commands.put("logout", () -> new LogoutCommand(terminal));
         commands.put("status", () -> new StatusCommand(terminal));
         commands.put("alarms", () -> AlarmsCommand.of(terminal));
         commands.put("get", () -> new GetCommand(terminal));
@@ -159,6 +167,7 @@ public final class Main implements Callable<Integer> {
         commands.put("delete", () -> new DeleteCommand(terminal));
         commands.put("allocate", () -> new AllocateCommand(terminal));
         commands.put("call", () -> new CallCommand(terminal));
+        commands.put("sims", () -> SimsCommand.of(terminal));
         commands.put("diff", () -> new DiffCommand(terminal));
         commands.put("apply", () -> new ApplyCommand(terminal));
         commands.put("export", () -> new ExportCommand(terminal));
@@ -183,7 +192,7 @@ public final class Main implements Callable<Integer> {
         commands.put("transactions", () -> new TransactionsCommand(terminal));
         commands.put("audit", () -> new AuditCommand(terminal));
         commands.put("workflows", () -> WorkflowsCommand.of(terminal));
-        commands.put("rollout", () -> RolloutCommand.of(terminal));
+        commands.put("rollouts", () -> RolloutCommand.of(terminal));
         commands.put("dials", () -> new DialsCommand(terminal));
         commands.put("approvals", () -> RequestsCommand.approvals(terminal));
         commands.put("requests", () -> RequestsCommand.requests(terminal));

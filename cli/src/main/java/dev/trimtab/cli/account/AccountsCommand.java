@@ -1,6 +1,8 @@
 package dev.trimtab.cli.account;
 
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowCommand;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -32,6 +34,11 @@ public final class AccountsCommand implements Callable<Integer> {
     private static CommandLine of(Terminal terminal, AccountKind kind, String name, String description) {
         var command = new CommandLine(new AccountsCommand(terminal, kind))
                 .addSubcommand(new AccountsListCommand(terminal, kind))
+                .addSubcommand(ShowCommand.of(
+                        terminal,
+                        kind == AccountKind.USER ? Names.USERS : Names.SERVICE_ACCOUNTS,
+                        kind.words(),
+                        "NAME"))
                 .addSubcommand(new AccountAddCommand(terminal, kind))
                 .addSubcommand(new AccountChangeCommand(terminal, kind))
                 .addSubcommand(new AccountRemoveCommand(terminal, kind));

@@ -7,6 +7,8 @@ import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.Seconds;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowCommand;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
@@ -34,7 +36,7 @@ public final class AlarmsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-t", "--target"},
-            paramLabel = "NAME",
+            paramLabel = "TARGET",
             description = "only those of this target")
     private String target = "";
 
@@ -51,6 +53,7 @@ public final class AlarmsCommand implements Callable<Integer> {
 
     public static CommandLine of(Terminal terminal) {
         return new CommandLine(new AlarmsCommand(terminal))
+                .addSubcommand(ShowCommand.of(terminal, Names.ALARMS, "alarm", "ALARM"))
                 .addSubcommand(new Ack(terminal))
                 .addSubcommand(new Close(terminal))
                 .addSubcommand(new Reopen(terminal))

@@ -38,7 +38,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = {"-t", "--target"},
-            paramLabel = "NAME",
+            paramLabel = "TARGET",
             description = "only the alarms and rollouts of this target")
     private String target = "";
 

@@ -9,17 +9,26 @@ import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
 /** Sends a change, and prints what it led to. */
 public final class ChangeOutput {
     private final Terminal terminal;
     private final ChangePrinter printer;
+    private final Function<JsonNode, List<String>> summary;
 
     @Mixin
     private final OutputOptions output;
 
     public ChangeOutput(Terminal terminal) {
+        this(terminal, _ -> List.of());
+    }
+
+    /** For a command whose answer has a summary, which is printed first. */
+    public ChangeOutput(Terminal terminal, Function<JsonNode, List<String>> summary) {
+        this.summary = summary;
         this.terminal = terminal;
         printer = new ChangePrinter(terminal.ansi());
         output = new OutputOptions(terminal);
@@ -77,7 +86,13 @@ public final class ChangeOutput {
     /** Prints the answer and gives the exit code. */
     public int print(Answer answer, ChangeOptions options) {
         JsonNode change = answer.body();
-        output.print(change, () -> options.dryRun() ? printer.wouldChange(change) : ChangeText.committed(change));
+        output.print(
+                change,
+                () -> Stream.of(
+                                summary.apply(change),
+                                options.dryRun() ? printer.wouldChange(change) : ChangeText.committed(change))
+                        .flatMap(List::stream)
+                        .toList());
         if (options.waits() && answer.pending()) {
             if (output.forPeople()) {
                 terminal.err()

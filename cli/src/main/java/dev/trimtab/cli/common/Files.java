@@ -20,8 +20,12 @@ public final class Files {
      * @throws WrongInputException when it cannot be read as Unicode text
      */
     public static String text(Path file) {
+        return text(file.toString(), bytes(file, BYTES_MAX));
+    }
+
+    static byte[] bytes(Path file, int bytesMax) {
         try (InputStream in = java.nio.file.Files.newInputStream(file)) {
-            return text(file.toString(), in);
+            return bytes(file.toString(), in, bytesMax);
         } catch (NoSuchFileException e) {
             throw new WrongInputException("there is no file " + file, e);
         } catch (IOException e) {
@@ -31,10 +35,18 @@ public final class Files {
 
     /** The same of a stream, which messages call {@code name}. */
     public static String text(String name, InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-        if (bytes.length > BYTES_MAX) {
-            throw new WrongInputException(name + " has more than " + BYTES_MAX + " bytes");
+        return text(name, bytes(name, in, BYTES_MAX));
+    }
+
+    static byte[] bytes(String name, InputStream in, int bytesMax) throws IOException {
+        byte[] bytes = in.readNBytes(bytesMax + 1);
+        if (bytes.length > bytesMax) {
+            throw new WrongInputException(name + " has more than " + bytesMax + " bytes");
         }
+        return bytes;
+    }
+
+    private static String text(String name, byte[] bytes) {
         return InputFile.naming(name, () -> Encodings.decode(bytes));
     }
 }

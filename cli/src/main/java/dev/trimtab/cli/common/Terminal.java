@@ -34,7 +34,7 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Ansi an
                 System.getenv());
     }
 
-    Path sessionFile() {
+    public Path sessionFile() {
         String named = environment.get(SESSION);
         return named != null && !named.isEmpty()
                 ? Path.of(named)
@@ -48,6 +48,11 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Ansi an
      */
     public String text(Path file) throws IOException {
         return STANDARD_INPUT.equals(file) ? Files.text(name(file), in) : Files.text(file);
+    }
+
+    /** The same as bytes, of which there may be {@code bytesMax}. */
+    public byte[] bytes(Path file, int bytesMax) throws IOException {
+        return STANDARD_INPUT.equals(file) ? Files.bytes(name(file), in, bytesMax) : Files.bytes(file, bytesMax);
     }
 
     /** The same, read as YAML or JSON. */

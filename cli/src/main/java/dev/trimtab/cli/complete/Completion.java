@@ -2,8 +2,13 @@ package dev.trimtab.cli.complete;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.grammar.NamedArguments;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.NoAnswerException;
+import dev.trimtab.client.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +54,9 @@ public final class Completion {
             OptionSpec option = command.findOption(parts[0]);
             if (option != null && option.arity().max() > 0) {
                 open = parts.length == 1 ? Optional.of(option) : Optional.empty();
-                take(option, parts.length == 1 ? "" : parts[1]);
+                if (parts.length > 1) {
+                    take(option, parts[1]);
+                }
             }
         } else if (arguments.isEmpty() && command.subcommands().containsKey(word)) {
             command = command.subcommands().get(word).getCommandSpec();
@@ -62,6 +69,13 @@ public final class Completion {
     private void take(ArgSpec spec, String value) {
         if (spec.paramLabel().equals("TARGET")) {
             target = value;
+            boolean standsForArgument = spec.isOption()
+                    && argument()
+                            .filter(next -> next.paramLabel().equals("TARGET"))
+                            .isPresent();
+            if (standsForArgument) {
+                arguments.add(value);
+            }
         }
     }
 
@@ -89,10 +103,14 @@ public final class Completion {
     }
 
     private Stream<Candidate> commands(String typed) {
-        return command.subcommands().entrySet().stream()
-                .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden())
-                .map(each -> Candidate.whole(each.getKey()))
-                .filter(each -> each.word().startsWith(typed));
+        return command.subcommands().values().stream()
+                .distinct()
+                .map(CommandLine::getCommandSpec)
+                .filter(each -> !each.usageMessage().hidden())
+                .flatMap(each -> Stream.concat(Stream.of(each.name()), Stream.of(each.aliases()))
+                        .filter(name -> name.startsWith(typed))
+                        .limit(1))
+                .map(Candidate::whole);
     }
 
     private List<Candidate> options(String typed) {
@@ -113,16 +131,29 @@ public final class Completion {
 
     private List<Candidate> values(ArgSpec spec, String typed) {
         return switch (spec.paramLabel()) {
-            case "TARGET" -> known("/api/v1/targets", "targets", "name", typed);
-            case "MODEL" -> known("/api/v1/models", "models", "name", typed);
             case "PATH" -> target.isEmpty() ? List.of() : new Paths(api, target).startingWith(typed);
             case "VALUE" -> choices(typed);
-            default -> fixed(spec, typed);
+            default ->
+                Stream.concat(names(spec, typed), fixed(spec, typed).stream()).toList();
         };
     }
 
-    private List<Candidate> known(String url, String list, String name, String typed) {
-        return each(api.send(ApiRequest.get(url)).body().path(list), name, typed);
+    private Stream<Candidate> names(ArgSpec spec, String typed) {
+        String first = arguments.isEmpty() || arguments.getFirst().equals(target) ? "" : arguments.getFirst();
+        return NamedArguments.of(command, spec).stream()
+                .flatMap(names -> read(names, first).stream())
+                .filter(name -> name.startsWith(typed) && Plain.safe(name).equals(name))
+                .distinct()
+                .map(Candidate::whole);
+    }
+
+    /** What the server does not tell must not hide the other candidates, such as verbs. */
+    private List<String> read(Names names, String first) {
+        try {
+            return names.read(api, target, first);
+        } catch (RefusedException | NoAnswerException _) {
+            return List.of();
+        }
     }
 
     private List<Candidate> choices(String typed) {

@@ -3,6 +3,8 @@ package dev.trimtab.cli.credentials;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowCommand;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
@@ -26,6 +28,7 @@ public final class CredentialsCommand implements Callable<Integer> {
     public static CommandLine of(Terminal terminal) {
         return new CommandLine(new CredentialsCommand(terminal))
                 .addSubcommand(new CredentialsListCommand(terminal))
+                .addSubcommand(ShowCommand.of(terminal, Names.CREDENTIALS, "set of credentials", "NAME"))
                 .addSubcommand(new CredentialsSetCommand(terminal))
                 .addSubcommand(new CredentialsRemoveCommand(terminal));
     }

@@ -6,6 +6,8 @@ import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowCommand;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
@@ -50,6 +52,7 @@ public final class GitCommand implements Callable<Integer> {
 
     public static CommandLine of(Terminal terminal) {
         return new CommandLine(new GitCommand(terminal))
+                .addSubcommand(ShowCommand.of(terminal, Names.REPOSITORIES, "repository", "NAME"))
                 .addSubcommand(new Sync(terminal))
                 .addSubcommand(new ReleaseCommand(terminal))
                 .addSubcommand(new Key(terminal));

@@ -6,6 +6,8 @@ import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.Seconds;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowCommand;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
@@ -41,6 +43,7 @@ public final class PendingCommand implements Callable<Integer> {
 
     public static CommandLine of(Terminal terminal) {
         return new CommandLine(new PendingCommand(terminal))
+                .addSubcommand(ShowCommand.of(terminal, Names.PENDING_COMMITS, "pending commit", "ID"))
                 .addSubcommand(new Confirm(terminal))
                 .addSubcommand(new Cancel(terminal))
                 .addSubcommand(new Extend(terminal));
@@ -80,7 +83,7 @@ public final class PendingCommand implements Callable<Integer> {
 
         @Option(
                 names = {"-t", "--target"},
-                paramLabel = "NAME",
+                paramLabel = "TARGET",
                 description = "one of its targets, if several commits have this id")
         private String target = "";
 

@@ -37,12 +37,8 @@ public final class TransactionsCommand implements Callable<Integer> {
     @Mixin
     private final ServerOptions server;
 
-    @Parameters(
-            arity = "0..2",
-            paramLabel = "[show] N",
-            hideParamSyntax = true,
-            description = "the transaction to show")
-    private List<String> words = List.of();
+    @Parameters(index = "0", arity = "0..1", paramLabel = "N", description = "the transaction to show")
+    private String asked = "";
 
     @Option(names = "--timeline", description = "with N: how long each stage took, up to the backends")
     private boolean timeline;
@@ -90,13 +86,13 @@ public final class TransactionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        String asked = String.join(" ", words);
-        if (!asked.matches("(show )?\\d+") && (timeline || !asked.isEmpty())) {
+
+        if (!asked.matches("\\d+") && (timeline || !asked.isEmpty())) {
             throw new WrongInputException("name one transaction by its number: transactions show N");
         }
         try (ApiClient api = server.connect()) {
             if (!asked.isEmpty()) {
-                String url = "/api/v1/transactions/" + words.getLast();
+                String url = "/api/v1/transactions/" + asked;
                 JsonNode one = api.send(ApiRequest.get(timeline ? url + "/timeline" : url))
                         .body();
                 output.print(one, () -> timeline ? TimelineText.lines(one) : details(one));

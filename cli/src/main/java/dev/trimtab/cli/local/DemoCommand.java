@@ -3,6 +3,7 @@ package dev.trimtab.cli.local;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -10,9 +11,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Shows a server, a simulated SD-Core and a simulated device, stage by stage.",
-            "It listens at the ports 8080 and 9339, or at free ones if these are taken, and stays up until Ctrl-C."
-                    + " Its data is in a temporary folder."
+            "Starts a server with simulated backends, and shows what it does, stage by stage.",
+            "It stays up until Ctrl-C. Its data is in a temporary folder."
         })
 final class DemoCommand implements Callable<Integer> {
     @Option(names = "--check", description = "asserts every stage and ends")
@@ -24,6 +24,30 @@ final class DemoCommand implements Callable<Integer> {
             description = "3 or 5: shows a cluster whose leader is killed, at free ports")
     private int nodes = 1;
 
+    @Option(
+            names = "--stage",
+            paramLabel = "NAME",
+            split = ",",
+            description = "shows only these stages; the demo prints each one's name before its sentence")
+    private List<String> stages = List.of();
+
+    @Option(
+            names = "--empty",
+            description = "shows no stage: a server without targets beside the simulators, for the tutorials")
+    private boolean empty;
+
+    @Option(
+            names = "--rest-port",
+            paramLabel = "PORT",
+            description = "of the portal and REST; without it 8080, or a free one if that is taken")
+    private @Nullable Integer restPort;
+
+    @Option(
+            names = "--gnmi-port",
+            paramLabel = "PORT",
+            description = "of gNMI; without it 9339, or a free one if that is taken")
+    private @Nullable Integer gnmiPort;
+
     @Override
     public Integer call() throws Exception {
         // The demo starts its server as a user does, through the start script.
@@ -32,6 +56,16 @@ final class DemoCommand implements Callable<Integer> {
         if (check) {
             arguments.add("--check");
         }
+        if (empty) {
+            arguments.add("--empty");
+        }
+        if (restPort != null) {
+            arguments.addAll(List.of("--rest-port", restPort.toString()));
+        }
+        if (gnmiPort != null) {
+            arguments.addAll(List.of("--gnmi-port", gnmiPort.toString()));
+        }
+        stages.forEach(stage -> arguments.addAll(List.of("--stage", stage)));
         Program.DEMO.run(arguments);
         return 0;
     }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 public final class LocalCommands {
     private LocalCommands() {}
 
-    /** Each command by its name, in the order of the help. */
+    /** Each command by its name. */
     public static Map<String, Supplier<Object>> all() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("demo", DemoCommand::new);

@@ -6,12 +6,12 @@ import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
-import dev.trimtab.cli.common.TargetOption;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code dials --target T [PATH]}. */
@@ -27,8 +28,12 @@ public final class DialsCommand implements Callable<Integer> {
     @Mixin
     private final ServerOptions server;
 
-    @Mixin
-    private final TargetOption target = new TargetOption();
+    /** Not required of the parser, which would ask for it before a verb. */
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "whose dials; required")
+    private String target = "";
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "PATH", description = "only those at and below this node")
     private @Nullable ConfigPath path;
@@ -43,8 +48,11 @@ public final class DialsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (target.isEmpty()) {
+            throw new WrongInputException("name a target: dials -t TARGET");
+        }
         try (ApiClient api = server.connect()) {
-            JsonNode document = api.send(ApiRequest.get(ResourceUrls.target(target.name()) + "/dials")
+            JsonNode document = api.send(ApiRequest.get(ResourceUrls.target(target) + "/dials")
                             .query("path", path == null ? "/" : path.text()))
                     .body();
             output.print(document, () -> lines(document));

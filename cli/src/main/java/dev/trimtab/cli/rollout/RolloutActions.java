@@ -82,13 +82,13 @@ final class RolloutActions {
                         + "'; name one with --target");
             }
             if (found.isEmpty() && !name.matches("[0-9a-z][0-9a-z.-]*")) {
-                throw new WrongInputException("there is no rollout of '" + name + "'; 'trimtab rollout' lists them");
+                throw new WrongInputException("there is no rollout of '" + name + "'; 'trimtab rollouts' lists them");
             }
             return found.path(0).path("id").asText(name);
         }
     }
 
-    @Command(name = "status", description = "Shows a rollout with its waves and clusters.")
+    @Command(name = "show", aliases = "status", description = "Shows a rollout with its waves and clusters.")
     static final class Status extends Action {
         Status(Terminal terminal) {
             super(terminal);

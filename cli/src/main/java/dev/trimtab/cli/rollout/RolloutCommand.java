@@ -12,9 +12,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** {@code rollout}, and what is done with rollouts. */
-@Command(name = "rollout", description = "Lists rollouts; starts one, and shows and steers it.")
+/** {@code rollouts}, and what is done with rollouts. */
+@Command(name = "rollouts", description = "Lists rollouts; starts one, and shows and steers it.")
 public final class RolloutCommand implements Callable<Integer> {
     static final String URL = "/api/v1/rollouts";
 
@@ -23,6 +24,12 @@ public final class RolloutCommand implements Callable<Integer> {
 
     @Mixin
     private final OutputOptions output;
+
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "only those of this target")
+    private String target = "";
 
     private RolloutCommand(Terminal terminal) {
         server = new ServerOptions(terminal);
@@ -41,7 +48,9 @@ public final class RolloutCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            JsonNode document = api.send(ApiRequest.get(URL)).body();
+            ApiRequest request = ApiRequest.get(URL);
+            JsonNode document = api.send(target.isEmpty() ? request : request.query("target", target))
+                    .body();
             output.print(document, () -> RolloutText.table(document.path("rollouts")));
             return ExitCode.OK;
         }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
                 "Lists what can be configured, and how its backend stands to its configuration. One target is shown"
                         + " with the systems behind its adapter.")
 public final class TargetsCommand implements Callable<Integer> {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "TARGET", description = "all when left out")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TARGET", description = "the target to show")
     private String target = "";
 
     @Mixin

@@ -1,14 +1,18 @@
 package dev.trimtab.cli.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Outline;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.RefusedException;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,12 +26,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code workflows show ID}. */
-@Command(name = "show", description = "Shows an instance: what it did, where it stands and what it waits for.")
+@Command(
+        name = "show",
+        description =
+                "Shows an instance: what it did, where it stands and what it waits for. Given the name of a workflow, it shows that.")
 final class WorkflowsShowCommand implements Callable<Integer> {
     @Mixin
     private final ServerOptions server;
 
-    @Parameters(index = "0", paramLabel = "ID", description = "the instance; 'workflows instances' lists them")
+    @Parameters(
+            index = "0",
+            paramLabel = "ID",
+            description = "the instance, as 'workflows instances' lists it; or a workflow")
     private String id = "";
 
     @Mixin
@@ -48,9 +58,29 @@ final class WorkflowsShowCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
-            JsonNode instance = wait.until(api.send(ApiRequest.get(url(id))).body(), api);
+            JsonNode found;
+            try {
+                found = api.send(ApiRequest.get(url(id))).body();
+            } catch (RefusedException noInstance) {
+                return showWorkflow(api, noInstance);
+            }
+            JsonNode instance = wait.until(found, api);
             output.print(instance, () -> details(instance));
             return wait.exitCode(instance);
+        }
+    }
+
+    private int showWorkflow(ApiClient api, RefusedException noInstance) {
+        if (noInstance.problem().status() != HttpURLConnection.HTTP_NOT_FOUND) {
+            throw noInstance;
+        }
+        try {
+            JsonNode workflow = api.send(ApiRequest.get("/api/v1/workflows/" + ApiRequest.encode(id)))
+                    .body();
+            output.print(workflow, () -> Outline.lines(workflow));
+            return ExitCode.OK;
+        } catch (RefusedException _) {
+            throw noInstance;
         }
     }
 

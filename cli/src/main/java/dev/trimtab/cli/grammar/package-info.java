@@ -1,0 +1,5 @@
+/** The one grammar of all commands: singular and plural, {@code list} and {@code show}, {@code -t}, and which arguments are names. */
+@NullMarked
+package dev.trimtab.cli.grammar;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,256 @@
+package dev.trimtab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.NamedArguments;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Holds all commands to one grammar. */
+class GrammarTest {
+    private static final CommandSpec ROOT = Main.commandLine(Terminal.system()).getCommandSpec();
+
+    /** These look like nouns by their verbs or their last letter, and have no list of things. */
+    private static final Set<String> NO_NOUNS = Set.of("cluster", "policy", "status");
+
+    /** Labels of what the server has no list of, and of what is completed from the model. */
+    private static final Set<String> NO_NAMES = Set.of(
+            ("ACTION BITS COUNT DAYS DIR FILE FOLDER FORM FROM HOST HOST:PORT HOST[:PORT] INPUT KEY MODULE OUTCOME PART"
+                            + " PATH POOL PORT QUIRK SECONDS SEVERITY SOURCE STATUS TEXT TIME TO URL VALUE WHY")
+                    .split(" ", -1));
+
+    /** Numbers, new names, and names that are needed before a login or that only files know. */
+    private static final Set<String> NOT_COMPLETED = Set.of(
+            "--branch",
+            "--depth",
+            "--jar",
+            "--limit",
+            "--output",
+            "--profile",
+            "--revision",
+            "--stage",
+            "--tls-name",
+            "--version",
+            "cluster remove MEMBER",
+            "cluster transfer-leader MEMBER",
+            "login --user",
+            "service-accounts add NAME",
+            "service-accounts token NAME",
+            "users add NAME");
+
+    @TempDir
+    Path folder;
+
+    private ScriptedServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new ScriptedServer()
+                .answer(
+                        "GET /api/v1/users",
+                        200,
+                        "{\"users\": [{\"name\": \"ann\", \"groups\": [\"ops\", \"audit\"]}]}")
+                .answer("GET /api/v1/service-accounts/ci", 200, "{\"tokens\": [{\"name\": \"nightly\"}]}")
+                .answer("GET /api/v1/models", 200, """
+                    {"models": [{"name": "a", "version": "1.0.0"}, {"name": "b", "version": "2.0.0"}]}""")
+                .answer("GET /api/v1/targets/edge/data?depth=1&path=%2Fdeployment", 200, "[{\"name\": \"web\"}]")
+                .answer("GET /api/v1/workflow-instances/hello", 404, "{\"detail\": \"no such instance\"}")
+                .answer("GET /api/v1/workflows/hello", 200, "{\"title\": \"Says hello\"}")
+                .answer("POST /api/v1/login", 200, "{\"token\": \"secret-token\"}")
+                .answer("POST /api/v1/logout", 200, "{}");
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private static Stream<CommandSpec> below(CommandSpec command) {
+        return command.subcommands().values().stream()
+                .distinct()
+                .map(CommandLine::getCommandSpec)
+                .filter(each -> !each.usageMessage().hidden());
+    }
+
+    private static Stream<CommandSpec> all() {
+        return below(ROOT).flatMap(command -> Stream.concat(Stream.of(command), below(command)));
+    }
+
+    @Test
+    void everyCommandIsUnderOneHeadingOfTheHelp() {
+        assertThat(CommandList.JOBS.stream().flatMap(job -> job.commands().stream()))
+                .as("CommandList.JOBS")
+                .containsExactlyInAnyOrderElementsOf(
+                        below(ROOT).map(CommandSpec::name).toList());
+        assertThat(CommandList.JOBS)
+                .allSatisfy(job -> assertThat(job.commands()).hasSizeLessThan(9));
+        assertThat(new CommandRun.Place(folder).run("--help").out())
+                .containsSubsequence("1. trimtab up", "2. trimtab login", "3. trimtab targets", "Start:", "logout");
+    }
+
+    @Test
+    void everyNounHasSingularAndPluralListAndShow() {
+        assertThat(below(ROOT)
+                        .filter(each ->
+                                each.name().endsWith("s") || !each.subcommands().isEmpty()))
+                .filteredOn(noun -> !NO_NOUNS.contains(noun.name()))
+                .allSatisfy(noun -> {
+                    assertThat(noun.subcommands())
+                            .as("%s in Grammar.NOUNS", noun.name())
+                            .containsKeys("list", "show");
+                    assertThat(noun.names())
+                            .anyMatch(name -> name.endsWith("s"))
+                            .anyMatch(name -> !name.endsWith("s"));
+                });
+    }
+
+    @Test
+    void everyTargetCanBeGivenWithT() {
+        assertThat(all()).allSatisfy(command -> {
+            boolean meansTarget = command.findOption("-t") != null
+                    || command.findOption("--target") != null
+                    || command.args().stream()
+                            .anyMatch(each -> each.paramLabel().equals("TARGET"));
+            if (meansTarget) {
+                OptionSpec option = command.findOption("-t");
+                assertThat(option).as(command.qualifiedName()).isNotNull();
+                assertThat(option.longestName() + " " + option.paramLabel()).isEqualTo("--target TARGET");
+            }
+        });
+    }
+
+    @Test
+    void everyNameIsCompleted() {
+        List<String> without = all().flatMap(command -> command.args().stream()
+                        .filter(each -> each.arity().max() > 0 && !NO_NAMES.contains(each.paramLabel()))
+                        .filter(each -> NamedArguments.of(command, each).isEmpty())
+                        .map(each -> each instanceof OptionSpec option ? option.longestName() : each.paramLabel())
+                        .filter(word -> !NOT_COMPLETED.contains(word))
+                        .map(word -> command.qualifiedName().substring("trimtab ".length()) + " " + word))
+                .filter(words -> !NOT_COMPLETED.contains(words))
+                .toList();
+
+        assertThat(without).as("arguments that NamedArguments does not know").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "drift acme --correct|drift --correct -t acme",
+                "accounting acme /site|accounting /site --target=acme",
+                "pick acme /size --prefix b|pick -tacme /size --prefix b",
+                "import acme --dry-run|import --dry-run --target acme",
+                "migrate --to 2.0.0 a b|migrate -t a -t b --to 2.0.0",
+                "git release acme|repository release -t acme",
+                "targets acme|target show acme",
+                "targets acme|targets -t acme",
+                "targets acme|targets show -t acme",
+                "targets show list|targets -t list",
+                "targets|target list",
+                "transactions 12 --timeline|transaction show 12 --timeline",
+                "transactions 12 --timeline|transactions --timeline show 12",
+                "transactions --by ann|transactions list --by ann",
+                "alarms -t acme --shelved|alarm list -t acme --shelved",
+                "alarms -t acme --shelved|alarms -t acme --shelved list",
+                "dials -t acme|dial list -t acme",
+                "dials -t acme /site|dials show -t acme /site",
+                "rollout status web|rollouts show web",
+                "pending|pending-commits list",
+                "approvals|approval list",
+            })
+    void bothSpellingsSendTheSameRequest(String one, String other) {
+        run(one);
+        List<String> first = List.copyOf(server.lines());
+        run(other);
+
+        assertThat(first).isNotEmpty();
+        assertThat(server.lines().stream().skip(first.size())).containsExactlyElementsOf(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dials",
+        "drift -t",
+        "drift -t --correct",
+        "drift a -t b",
+        "targets show",
+        "targets list acme",
+        "user show bob"
+    })
+    void wrongUseIsRefused(String line) {
+        assertThat(run(line).code()).isEqualTo(2);
+    }
+
+    @Test
+    void showPrintsOneEntry() {
+        assertThat(run("user show ann").out()).contains("ann", "ops");
+        assertThat(run("workflow show hello").out()).contains("Says hello");
+    }
+
+    @Test
+    void optionsMayStandBeforeTheVerb() {
+        CommandRun run = new CommandRun.Place(folder).run("users", "--server", server.url(), "-o", "json", "list");
+
+        assertThat(run.out()).contains("\"ann\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "user remove a|ann",
+                "users add bob --groups o|ops",
+                "service-accounts revoke ci n|nightly",
+                "'models show b '|2.0.0",
+                "rollout start -t edge w|web",
+                "import x --model b|b/2.0.0",
+                "repo|repositories",
+                "targets l|list",
+            })
+    void namesComeFromTheServer(String line, String candidates) {
+        CommandRun run =
+                new CommandRun.Place(folder).run("complete", "--server", server.url(), "--", "trimtab " + line);
+
+        assertThat(run.out().strip()).isEqualTo(candidates);
+    }
+
+    @Test
+    void logoutEndsTheTokenAndForgetsIt() throws IOException {
+        var place = new CommandRun.Place(folder);
+        place.withInput("password\n").run("login", "--server", server.url(), "--user", "ann");
+
+        assertThat(place.run("logout").out()).startsWith("logged out at ");
+        assertThat(server.lines()).endsWith("POST /api/v1/logout");
+        assertThat(Files.readString(place.session())).contains("ann").doesNotContain("secret-token");
+        assertThat(place.run("logout")).isEqualTo(new CommandRun(0, "nobody is logged in\n", ""));
+    }
+
+    @Test
+    void logoutThatFailsKeepsTheToken() throws IOException {
+        var place = new CommandRun.Place(folder);
+        place.withInput("password\n").run("login", "--server", server.url(), "--user", "ann");
+        server.close();
+
+        assertThat(place.run("logout").code()).isEqualTo(3);
+        assertThat(Files.readString(place.session())).contains("secret-token");
+    }
+
+    private CommandRun run(String line) {
+        return new CommandRun.Place(folder).run((line + " --server " + server.url()).split(" ", -1));
+    }
+}
