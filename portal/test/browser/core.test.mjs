@@ -41,6 +41,8 @@ describe('an enterprise with a mobile core', () => {
     await page.getByRole('link', { name: 'Add target' }).click();
     await page.getByLabel('Name').fill('factory');
     await page.getByLabel('Model').selectOption('aether 2.1.0');
+    await page.getByLabel('Hosts that it may call').waitFor(); // the adapter inside the server is offered
+    await page.getByLabel('Driven by').selectOption('');
     await page.getByLabel('Address').fill('127.0.0.1');
     await page.getByLabel('Port').fill(adapter.at);
     await page.getByLabel('Encrypted').uncheck();

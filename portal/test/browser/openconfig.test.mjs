@@ -68,6 +68,9 @@ describe('OpenConfig', { skip }, () => {
     assert.ok(all.length > 250 && missing.size > 30, `${all.length} forms, ${missing.size} types`);
 
     const page = await portal.signedIn('targets/openconfig');
+    await page.locator('main tt-sub-list-card').first().waitFor();
+    const cards = await page.locator('main tt-sub-list-card h2').allInnerTexts();
+    assert.deepEqual(cards.filter((name, index) => cards.indexOf(name) < index), [], 'cards of one name');
     await page.route(/\/conditions\?/, route => route.fulfill({ json: { inapplicable: [] } })); // also the fields that have a condition
     const news = form => new Set(form.leaves.map(leaf => leaf.type).filter(type => missing.has(type))).size;
     for (let left = all; missing.size && left.length; ) {
@@ -90,6 +93,8 @@ describe('OpenConfig', { skip }, () => {
     const page = await addModelAndTarget(portal, 'switch', withImports(['interfaces', 'if-ip', 'vlan', 'system'].map(name => `openconfig-${name}`)));
     const menu = page.getByRole('navigation', { name: 'Main' });
     await page.locator('main tt-sub-list-card').first().waitFor();
+    const cards = await page.locator('main tt-sub-list-card h2').allInnerTexts();
+    assert.equal(new Set(cards).size, cards.length, `${cards}`);
     await menu.getByRole('link', { name: 'System', exact: true }).click();
     await page.getByRole('heading', { level: 1, name: 'System' }).waitFor();
     await page.locator('main tt-sub-list-card').first().waitFor();

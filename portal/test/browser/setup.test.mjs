@@ -1,4 +1,4 @@
-// From an empty server to a device that a mobile core has, without the docs.
+// From an empty server to a phone that attaches at a mobile core, without the docs.
 import assert from 'node:assert/strict';
 import { after, afterEach, before, it } from 'node:test';
 import { look } from './accessibility.mjs';
@@ -6,6 +6,7 @@ import { Backend } from './backend.mjs';
 import { Portal } from './server.mjs';
 
 const CLICKS_MAX = 30;
+const [K, OPC] = ['465b5ce8b199b49faa5f0a2ee238a6bc', 'cd63cb71954a9f4e48a5994e37a02baf'];
 let portal, core;
 
 before(async () => ([portal, core] = await Promise.all([Portal.another(''), Backend.core()])), { timeout: 180_000 });
@@ -15,6 +16,9 @@ after(() => Promise.all([portal?.stop(), core?.stop()]));
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const step = (page, name) => page.getByRole('heading', { name }).waitFor();
 const atCore = async path => (await fetch(`${core.at}/v1/${path}`)).text();
+const attach = async (imsi, k) =>
+  (await fetch(new URL(`/simulator/attach?imsi=${imsi}&k=${k}&opc=${OPC}`, core.at), { method: 'POST' })).json();
+const checks = page => page.getByRole('region', { name: 'Can it connect?' });
 
 /** With the mouse alone: each field costs a click. */
 async function answer(page, answers) {
@@ -35,7 +39,7 @@ async function commit(page) {
   await page.getByText('applied everywhere').waitFor();
 }
 
-it(`leads from an empty server to a device at the core in ${CLICKS_MAX} clicks`, async test => {
+it(`leads from an empty server to a phone that attaches in ${CLICKS_MAX} clicks`, async test => {
   const context = await portal.newContext();
   let clicks = 0;
   await context.exposeFunction('clicked', () => clicks++);
@@ -61,8 +65,9 @@ it(`leads from an empty server to a device at the core in ${CLICKS_MAX} clicks`,
   await press(page, 'Next');
 
   await step(page, 'Connect a device');
-  await answer(page, { 'Name of the device': 'camera-1', IMSI: '208930100000001' });
+  await answer(page, { 'Name of the device': 'camera-1', IMSI: '208930100000001', 'Key \\(K\\)': K, OPc: OPC });
   await look(portal, page, 'the setup of a device');
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(globalThis.sessionStorage)), new RegExp(`${K}|${OPC}`));
   await press(page, 'Review');
   await page.getByText('all rules hold').waitFor();
   await page.getByText('100 Mbit/s').waitFor();
@@ -73,6 +78,15 @@ it(`leads from an empty server to a device at the core in ${CLICKS_MAX} clicks`,
   assert.match(await atCore('network-slice/office'), /office-devices/);
   test.diagnostic(`${clicks} clicks, with those to sign in`);
   assert.ok(clicks >= 15 && clicks <= CLICKS_MAX, `${clicks} clicks`);
+
+  assert.match((await attach('208930100000001', OPC)).reason, /MAC failure/);
+  assert.match((await attach('208930100000001', K)).address, /^\d+\./);
+  await page.goto(
+    new URL('targets/acme?path=/site[site-id=berlin]/device[device-id=camera-1]', await page.evaluate(() => globalThis.document.baseURI))
+      .href,
+  );
+  await checks(page).getByText('passed').nth(5).waitFor();
+  await checks(page).getByText('not known').waitFor({ state: 'detached' }); // when it was last seen
 });
 
 it("lets an enterprise's administrator begin a slice from a template, and connect a device in a new group", async () => {
@@ -135,6 +149,19 @@ it("lets an enterprise's administrator begin a slice from a template, and connec
     upf: 'office',
     'device-group': [{ 'device-group': 'cameras' }],
   });
+});
+
+it('says why a device cannot connect, and leads to what mends it', async () => {
+  const page = await portal.signedIn('targets/acme?path=/site[site-id=berlin]/device[device-id=camera-2]');
+  await checks(page).getByText('Neither its SIM card nor the core has keys').waitFor();
+  await look(portal, page, 'the checks of a device');
+
+  await checks(page).getByRole('link', { name: 'Mend: Keys' }).click();
+
+  await page.waitForURL(/sim-card/);
+  await page.getByText('208930100000002').waitFor();
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'SIM cards' }).click();
+  await page.getByRole('row', { name: /camera-1.*Active.*\(secret\)/ }).waitFor();
 });
 
 it('offers the same steps on the page of an empty enterprise, and names the answer that breaks a rule', async () => {

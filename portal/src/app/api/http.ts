@@ -8,6 +8,7 @@ export type Query = Record<string, string | number | boolean | undefined>;
 
 export interface Options {
   query?: Query;
+  /** A file is sent as it is, anything else as JSON. */
   body?: unknown;
   headers?: Record<string, string>;
   signal?: AbortSignal;
@@ -51,12 +52,14 @@ export class Http {
   }
 
   private async fetch(method: string, url: string, { query, body, headers, signal }: Options): Promise<Response> {
+    const isFile = body instanceof Blob;
+    const type = isFile ? 'application/octet-stream' : 'application/json';
     try {
       return await fetch(url + search(query), {
         method,
         signal,
-        headers: { Accept: 'application/json', ...(body === undefined ? {} : { 'Content-Type': 'application/json' }), ...headers },
-        body: body === undefined ? undefined : JSON.stringify(body),
+        headers: { Accept: 'application/json', ...(body === undefined ? {} : { 'Content-Type': type }), ...headers },
+        body: isFile || body === undefined ? body : JSON.stringify(body),
       });
     } catch (error) {
       throw signal?.aborted ? error : Problem.unreachable();

@@ -4,7 +4,9 @@ import { Path, schemaPath } from '../model/path';
 import { Schema } from '../model/schema';
 import { Http } from './http';
 import { Targets } from './targets';
-import { url } from './url';
+import { AnswerOf, QueryOf, url } from './url';
+
+export type FoundNode = AnswerOf<'/api/v1/models/{model}/{version}/nodes', 'get'>['nodes'][number];
 
 export interface ModelId {
   model: string;
@@ -41,7 +43,12 @@ export class Schemas {
     return schema;
   }
 
-  /** The same with the members of those lists in it that these values have entries of. */
+  /** The nodes with some words in their paths. */
+  async nodes({ model, version }: ModelId, query: QueryOf<'/api/v1/models/{model}/{version}/nodes', 'get'>): Promise<FoundNode[]> {
+    return (await this.http.get(url('/api/v1/models/{model}/{version}/nodes', { model, version }), query)).nodes;
+  }
+
+  /** A schema with the members of those lists in it that these values have entries of. */
   async withLists(model: ModelId, path: string, values: unknown[]): Promise<Schema> {
     const filled = async (schema: Schema, objects: Record<string, unknown>[]): Promise<Schema> => {
       const members = Object.entries((schema.items ?? schema).properties ?? {}).map(async ([name, member]) => {

@@ -29,6 +29,8 @@ export interface Found {
 export const SYSTEM = 'system';
 /** Where the server keeps its targets. */
 export const TARGETS = parsePath('/system/targets/target');
+/** And its credentials. */
+export const CREDENTIALS = parsePath('/system/credentials/credential');
 /** What a target may be called. */
 export const TARGET_NAME = { pattern: /^[a-z0-9][a-z0-9.-]{0,62}$/, rule: 'Use small letters, digits, dots and hyphens; begin with a letter or digit.' };
 

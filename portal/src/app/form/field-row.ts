@@ -1,10 +1,10 @@
-import { booleanAttribute, Component, computed, inject, input } from '@angular/core';
+import { booleanAttribute, Component, computed, effect, inject, input, resource, untracked } from '@angular/core';
 import { FieldTree, FormField } from '@angular/forms/signals';
 import { Operation } from '../api/change-sets';
 import { Field } from '../model/fields';
 import { brief, titleOf } from '../model/names';
-import { Path } from '../model/path';
-import { inWords } from '../model/schema';
+import { Path, schemaPath } from '../model/path';
+import { Hint, inWords } from '../model/schema';
 import { enumText, rangeText, shown, unscaled } from '../model/values';
 import { BitsControl } from './bits-control';
 import { ContestedNote } from './contested-note';
@@ -14,6 +14,10 @@ import { NodeDocument } from './node-document';
 import { PickControl } from './pick-control';
 import { FIELD_PREFIX, IS_STORED } from './surroundings';
 import { OwnerMark } from '../ui/owner';
+import { latest } from '../ui/latest';
+import { DIAL_QUERY } from './dial-preview';
+import { FieldExtras } from './field-extras';
+import { Hinted, Spot } from './hinted';
 
 /** Where only the size of the type limits a number, nobody wants to read it. */
 const SIZES = /(4294967295|2147483647|18446744073709551615|9223372036854775807)$/;
@@ -24,7 +28,7 @@ const FILE_TEXT = 1_000_000;
 /** One field of a form: its name, its control, and what the model says of it. */
 @Component({
   selector: 'tt-field-row',
-  imports: [BitsControl, ContestedNote, FormField, ManyControl, OwnerMark, PickControl],
+  imports: [BitsControl, ContestedNote, FieldExtras, FormField, ManyControl, OwnerMark, PickControl],
   templateUrl: './field-row.html',
   styleUrl: './field-row.scss',
   host: { '[class.wrong]': 'isWrong()', '[class.changed]': 'isChanged()' },
@@ -32,6 +36,7 @@ const FILE_TEXT = 1_000_000;
 export class FieldRow {
   private readonly prefix = inject(FIELD_PREFIX);
   protected readonly isStored = inject(IS_STORED);
+  private readonly hinted = inject(Hinted);
   readonly field = input.required<Field>();
   readonly document = input.required<NodeDocument>();
   /** Its part of the form: the first for a leaf, the second for a leaf-list. */
@@ -43,8 +48,8 @@ export class FieldRow {
   /** Whether the path is that of a list, one of whose entries is chosen; and whether a new one is made with its guide. */
   readonly isList = input(false);
   readonly isGuided = input(false);
-  /** Whether all of the description is shown at once. */
-  readonly isAllSaid = input(false, { transform: booleanAttribute });
+  /** There all of the description is shown at once, and an empty field gets the next free value. */
+  readonly isInGuide = input(false, { transform: booleanAttribute });
   /** What the form holds. */
   readonly typed = input<() => Operation[]>(() => []);
   readonly before = input('');
@@ -52,13 +57,27 @@ export class FieldRow {
   readonly told = input<string[]>([]);
 
   protected readonly id = computed(() => `${this.prefix}-${this.field().key}`);
-  protected readonly schema = computed(() => this.field().schema);
+  protected readonly hint = computed<Hint>(() => this.field().schema['x-hint'] ?? {});
+  protected readonly spot = computed<Spot>(() => ({ target: this.target(), leaf: this.path(), typed: this.typed()() }));
+  /** A bound has the units of what it bounds. */
+  private readonly bounded = resource({
+    params: () => (this.hint()['units-of'] ? this.spot() : undefined),
+    loader: ({ params }) => this.hinted.units(this.hint(), params).then(units => ({ units }), () => ({ units: undefined })),
+  });
+  private readonly lastBounded = latest(this.bounded);
+  private readonly borrowed = computed(() => this.lastBounded()?.units);
+  protected readonly schema = computed(() => (this.borrowed() ? { ...this.field().schema, 'x-yang-units': this.borrowed() } : this.field().schema));
+  protected readonly values = computed(() => [this.state().value()].flat().filter(Boolean));
+  protected readonly hasExtras = computed(() => {
+    const { calls, pick, 'next-free': free, 'needs-members': members } = this.hint();
+    return this.isStored && (!!(calls ?? free ?? members) || pick === 'credentials' || schemaPath(this.path()) === DIAL_QUERY);
+  });
   protected readonly kind = computed(() => controlKind(this.schema()));
   protected readonly label = computed(() => titleOf(this.field().name, this.schema()));
   /** A reference depends on the form if it has a predicate, or if the lists in the form were changed. */
   protected readonly context = computed(() => () => {
     const { draft, base } = this.document();
-    return this.schema()['x-yang-leafref']?.includes('[') || JSON.stringify(draft().others) !== JSON.stringify(base().others) ? this.typed()() : [];
+    return this.hint().pick || this.schema()['x-yang-leafref']?.includes('[') || JSON.stringify(draft().others) !== JSON.stringify(base().others) ? this.typed()() : [];
   });
   protected readonly unit = computed(() => this.schema()['x-yang-units']);
   /** Nobody counts zeros: 200000000 bits per second is "200 Mbit/s" too. */
@@ -69,11 +88,11 @@ export class FieldRow {
   });
   protected readonly takesFile = computed(() => (this.schema().maxLength ?? 0) >= FILE_TEXT);
   protected readonly isNumber = computed(() => this.schema().type === 'integer');
-  protected readonly about = computed(() => (this.isAllSaid() ? (this.schema().description ?? '') : brief(this.schema().description)));
+  protected readonly about = computed(() => (this.isInGuide() ? (this.schema().description ?? '') : brief(this.schema().description)));
   protected readonly more = computed(() => (this.schema().description ?? '').slice(this.about().length).trim());
   protected readonly range = computed(() => {
     const text = this.schema().type === 'integer' || this.schema()['x-yang-range'] ? rangeText(this.schema()) : '';
-    return SIZES.test(text) ? '' : text;
+    return SIZES.test(text.replaceAll('.', '')) ? '' : text;
   });
   protected readonly conditions = computed(() => (this.schema()['x-yang-when'] ?? []).flatMap(when => when.description ?? []));
   protected readonly rules = computed(() => (this.schema()['x-yang-must'] ?? []).map(inWords));
@@ -86,6 +105,11 @@ export class FieldRow {
     return this.schema()['x-enum-descriptions']?.[index];
   });
   protected readonly contested = computed(() => this.document().contested().find(({ key }) => key === this.field().key));
+
+  constructor() {
+    // The units may arrive after the number.
+    effect(() => this.borrowed() && untracked(() => this.state().touched() && this.unscale()));
+  }
 
   /** "200M" is a number, too. */
   protected unscale(): void {

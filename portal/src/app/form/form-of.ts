@@ -10,9 +10,26 @@ export interface Submission {
   onInvalid: () => void;
 }
 
-/** The state of the controls of a document, with the rules of its types. */
-export function formOf(document: NodeDocument, isNew: () => boolean, injector: Injector, submission: Submission): FieldTree<Draft> {
-  const messages = computed(() => new Map(mistakes(document, isNew()).map(({ key, message }) => [key, message])));
+/**
+ * The state of the controls of a document, with the rules of its types.
+ *
+ * @param applies whether a field is asked for now
+ */
+export function formOf(
+  document: NodeDocument,
+  isNew: () => boolean,
+  injector: Injector,
+  submission: Submission,
+  applies: (key: string) => boolean = () => true,
+): FieldTree<Draft> {
+  const messages = computed(
+    () =>
+      new Map(
+        mistakes(document, isNew())
+          .filter(({ key }) => applies(key))
+          .map(({ key, message }) => [key, message]),
+      ),
+  );
   const contested = computed(() => new Set(document.contested().map(({ key }) => key)));
   return form(
     document.draft,

@@ -6,6 +6,7 @@ import { check, enumText } from '../model/values';
 import { Icon } from '../ui/icon';
 import { controlKind } from './kinds';
 import { PickControl } from './pick-control';
+import { Operation } from '../api/change-sets';
 
 /** The values of a leaf-list: each can be taken out, and new ones are added at the end. What is being typed is the last one already. */
 @Component({
@@ -26,7 +27,7 @@ import { PickControl } from './pick-control';
           @for (name of names; track name) { <option [value]="name">{{ text(name) }}</option> }
         </select>
       } @else if (isPicked()) {
-        <tt-pick-control [id]="id()" [value]="next()" (valueChange)="type($event)" [target]="target()" [path]="path()" (keydown.enter)="enter($event)" />
+        <tt-pick-control [id]="id()" [value]="next()" (valueChange)="type($event)" [target]="target()" [path]="path()" [hint]="schema()['x-hint']" [typed]="typed()" (keydown.enter)="enter($event)" />
       } @else {
         <input class="input" [id]="id()" [value]="next()" (input)="type($any($event.target).value)" (keydown.enter)="enter($event)" />
       }
@@ -49,6 +50,8 @@ export class ManyControl implements FormValueControl<string[]> {
   readonly schema = input.required<Schema>();
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
+  /** What the form holds. */
+  readonly typed = input<() => Operation[]>(() => []);
 
   /** What is being typed, which ends when the list is changed elsewhere. */
   protected readonly next = linkedSignal<string[], string>({
@@ -59,7 +62,7 @@ export class ManyControl implements FormValueControl<string[]> {
   protected readonly items = computed(() => (this.next() ? this.value().slice(0, -1) : this.value()));
   protected readonly fault = signal('');
   private readonly item = computed(() => this.schema().items ?? {});
-  protected readonly isPicked = computed(() => controlKind(this.item()) === 'pick');
+  protected readonly isPicked = computed(() => controlKind({ ...this.item(), 'x-hint': this.schema()['x-hint'] }) === 'pick');
   /** Of an enumeration, those that are not in the list yet. */
   protected readonly options = computed(() => this.item().enum?.filter(name => !this.value().includes(name)));
   protected readonly text = enumText;

@@ -8,7 +8,9 @@ import { columns } from '../model/columns';
 import { quoted } from '../model/filter';
 import { inSentence, titleOf } from '../model/names';
 import { parsePath, Path, sourceList } from '../model/path';
-import { isState, Schema } from '../model/schema';
+import { Hint, isState, Schema } from '../model/schema';
+import { CREDENTIALS, SYSTEM } from '../api/targets';
+import { Hinted, Spot } from './hinted';
 
 const ENTRIES_MAX = 50;
 
@@ -21,6 +23,8 @@ export interface Source {
   name: string;
   /** The leaf of an entry that is picked. */
   key: string;
+  /** Of credentials: the files that new ones begin with. */
+  files?: string[];
 }
 
 export interface Offer {
@@ -35,11 +39,18 @@ export class Offers {
   private readonly schemas = inject(Schemas);
   private readonly rights = inject(Rights);
   private readonly basket = inject(Basket);
+  private readonly hinted = inject(Hinted);
 
   async ofLeaf(target: string, leaf: Path, prefix: string, typed: Operation[], signal: AbortSignal): Promise<Offer> {
     const { values, source } = await this.configurations.picks(target, leaf, prefix, this.basket.view(), signal, typed);
     const from = source && sourceList(parsePath(source.path));
     return { values, source: from && (await this.source(source.target, from.list, from.key)) };
+  }
+
+  async ofHint(hint: Hint, spot: Spot, text: string): Promise<Offer> {
+    const values = await this.hinted.values(hint, spot, text);
+    const source = hint.pick === 'credentials' ? await this.source(SYSTEM, CREDENTIALS, 'name') : undefined;
+    return { values, source: source && { ...source, name: 'credentials', files: hint['credential-file'] ?? ['username', 'password'] } };
   }
 
   async ofList(target: string, list: Path, text: string, signal: AbortSignal): Promise<Offer> {

@@ -11,6 +11,7 @@ import { ProblemNote } from '../ui/problem-note';
 import { ENTRY_DIALOG } from './entry-dialog';
 import { Offer, Offers, Source } from './offers';
 import { EntryKeeper } from './surroundings';
+import { Hint } from '../model/schema';
 
 /**
  * A value out of those that the server knows for a leaf, such as the names of the entries that it may refer to; found by typing. An entry that is
@@ -26,7 +27,7 @@ import { EntryKeeper } from './surroundings';
     />
     <mat-autocomplete #list="matAutocomplete" hideSingleSelectionIndicator [displayWith]="textOf" (optionSelected)="choose($event.option.value)">
       @for (pick of shown()?.values; track pick.value) {
-        <mat-option [value]="pick.value">{{ short(pick.value) }} <span class="soft small">{{ pick.text }}</span></mat-option>
+        <mat-option [value]="pick.value">{{ short(pick.value) }} <span class="soft small" [class.below]="pick.value.startsWith('/')">{{ pick.text }}</span></mat-option>
       }
       @if (shown()?.source; as source) {
         <mat-option [value]="source"><span class="new"><tt-icon name="plus" />New {{ source.name }}</span></mat-option>
@@ -38,6 +39,8 @@ import { EntryKeeper } from './surroundings';
     :host { position: relative; display: block; }
     :host::after { content: ''; position: absolute; top: 13px; right: 9px; padding: 2.5px; border: solid var(--soft); border-width: 0 2px 2px 0; rotate: 45deg; pointer-events: none; }
     input { padding-right: 26px; }
+    .below { display: block; margin-bottom: 4px; }
+    mat-option { overflow-wrap: anywhere; }
     .new { display: flex; align-items: center; gap: 6px; color: var(--accent); font-weight: 550; }
   `,
 })
@@ -60,6 +63,8 @@ export class PickControl implements FormValueControl<string> {
   /** The leaf; or a list with one key, whose entries are offered. */
   readonly path = input.required<Path>();
   readonly isList = input(false);
+  /** Of the leaf: it may say what is offered. */
+  readonly hint = input<Hint>();
   /** Whether a new entry is made with the guide of its list. */
   readonly isGuided = input(false);
 
@@ -76,13 +81,19 @@ export class PickControl implements FormValueControl<string> {
     params: () => (this.question() ? { path: this.question()!, prefix: this.prefix()!, visit: this.visits() } : undefined),
     loader: ({ params: { path, prefix }, abortSignal }) => {
       const [target, place] = [this.target(), parsePath(path)];
-      const offer = this.isList() ? this.offers.ofList(target, place, prefix, abortSignal) : this.offers.ofLeaf(target, place, prefix, this.typed()(), abortSignal);
+      const hint = this.ownHint();
+      const offer = this.isList()
+        ? this.offers.ofList(target, place, prefix, abortSignal)
+        : hint
+          ? this.offers.ofHint(hint, { target, leaf: place, typed: this.typed()() }, prefix)
+          : this.offers.ofLeaf(target, place, prefix, this.typed()(), abortSignal);
       return offer.catch((): Offer => ({ values: [] }));
     },
   });
   protected readonly shown = latest<Offer>(this.picks);
   protected readonly textOf = (chosen: string | Source): string => (typeof chosen === 'string' ? chosen : this.value());
-  protected readonly short = withoutModule;
+  private readonly ownHint = computed(() => (this.hint()?.pick && this.hint()?.pick !== 'offered' ? this.hint() : undefined));
+  protected readonly short = (value: string): string => (this.ownHint() ? value : withoutModule(value));
 
   focus(options?: FocusOptions): void {
     this.input().nativeElement.focus(options);

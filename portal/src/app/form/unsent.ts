@@ -1,9 +1,18 @@
+import { MASK } from '../model/values';
 import { NodeDocument } from './node-document';
 
 interface Kept {
   /** What the server had when the form was opened. */
   node: unknown;
   text: string;
+}
+
+/** Browsers write their storage to the disk. */
+function hasSecret(document: NodeDocument): boolean {
+  const { text } = document.draft();
+  return document.layout.parts.some(part =>
+    part.fields.some(({ key, schema }) => schema['x-yang-secret'] && text[key] && text[key] !== MASK),
+  );
 }
 
 /** Keeps in this window what somebody has typed into a form and not sent: over a reload, a wrong click, the end of a session. */
@@ -26,7 +35,7 @@ export class Unsent {
   }
 
   keep(node: unknown, document: NodeDocument): void {
-    if (!document.isChanged()) return this.forget();
+    if (!document.isChanged() || hasSecret(document)) return this.forget();
     try {
       sessionStorage.setItem(this.key, JSON.stringify({ node, text: document.text() } satisfies Kept));
     } catch {

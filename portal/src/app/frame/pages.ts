@@ -1,5 +1,9 @@
-import { computed, inject, Injectable, signal } from '@angular/core';
+import { computed, inject, Injectable, resource, signal } from '@angular/core';
 import { Session } from '../api/session';
+import { Rights } from '../api/rights';
+import { FoundNode, Schemas } from '../api/schemas';
+import { SYSTEM, Targets } from '../api/targets';
+import { label } from '../model/names';
 
 export interface Page {
   name: string;
@@ -13,10 +17,41 @@ export interface Page {
   isUnlisted?: boolean;
 }
 
+const SETTINGS_MAX = 1000;
+
+function setting(path: string): Pick<Page, 'link' | 'query'> {
+  return { link: `/targets/${SYSTEM}`, query: { path } };
+}
+
+/** A setting is on the page of the outermost list around it, else on its own or that of its container. */
+function pageOfSetting(node: FoundNode): Page {
+  const names = node.path.split('/').slice(2);
+  const above = (path: string) => path.slice(0, path.lastIndexOf('/'));
+  const path = node.keys.length ? above(node.keys[0]) : node['has-members'] ? node.path : above(node.path);
+  const about = ['Server settings', ...names.slice(0, -1).map(label)].join(' / ');
+  return {
+    name: node.title ?? label(names.at(-1) ?? 'Server settings'),
+    about,
+    words: names.join(' ').replaceAll('-', ' '),
+    ...setting(path),
+  };
+}
+
 /** The pages that this person is offered, for the menu and the search. */
 @Injectable({ providedIn: 'root' })
 export class Pages {
   private readonly session = inject(Session);
+  private readonly rights = inject(Rights);
+  private readonly schemas = inject(Schemas);
+  private readonly targets = inject(Targets);
+  /** All that the server's own model has, for those who may read it. */
+  private readonly settings = resource({
+    params: () => this.session.person() ?? undefined,
+    loader: async () => {
+      if ((await this.rights.access('read', SYSTEM)) !== 'all') return [];
+      return (await this.schemas.nodes(await this.targets.get(SYSTEM), { limit: SETTINGS_MAX })).map(pageOfSetting);
+    },
+  });
   /** Those of the target that the menu shows. */
   readonly ofTarget = signal<Page[]>([]);
 
@@ -52,6 +87,9 @@ export class Pages {
         pages: [
           { name: 'Models', link: '/models', words: 'yang' },
           { name: 'Credentials', link: '/credentials', words: 'secrets logins keys' },
+          { name: 'Dials', ...setting('/system/telemetry/dial'), words: 'measurements prometheus telemetry' },
+          { name: 'Alarm rules', ...setting('/system/alarms/rule'), words: 'thresholds' },
+          { name: 'Alarm routes', ...setting('/system/alarms/route'), words: 'notifications mail webhook alertmanager' },
           { name: 'Git', link: '/git', words: 'repositories' },
           { name: 'Plugin hosts', link: '/plugins' },
           { name: 'Nodes', link: '/nodes', words: 'cluster leader' },
@@ -65,10 +103,14 @@ export class Pages {
 
   /** Those that have a word beginning with each word of the text. */
   find(text: string): Page[] {
-    const wordsOf = (all: string) => all.toLowerCase().split(/\s+/).filter(Boolean);
+    const wordsOf = (all: string) =>
+      all
+        .toLowerCase()
+        .split(/[\s-]+/)
+        .filter(Boolean);
     const general = this.groups().flatMap(({ name, pages }) => pages.map(page => ({ about: name, ...page })));
     const wanted = wordsOf(text);
-    return [...this.ofTarget(), ...general].filter(
+    return [...this.ofTarget(), ...general, ...(this.settings.hasValue() ? this.settings.value() : [])].filter(
       ({ name, words = '' }) => wanted.length && wanted.every(one => wordsOf(`${name} ${words}`).some(word => word.startsWith(one))),
     );
   }

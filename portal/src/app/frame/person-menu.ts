@@ -14,6 +14,9 @@ import { Theme } from './theme';
       <div class="name">{{ name() }}</div>
       <button mat-menu-item type="button" (click)="theme.toggle()">{{ theme.isDark() ? 'Light colours' : 'Dark colours' }}</button>
       <a mat-menu-item routerLink="/password">Change password</a>
+      @if (manual) {
+        <a mat-menu-item [href]="manual">Manual</a>
+      }
       <a mat-menu-item href="/openapi/ui/">Documents of the API</a>
       <button mat-menu-item type="button" (click)="session.signOut()">Sign out</button>
     </mat-menu>
@@ -26,6 +29,8 @@ import { Theme } from './theme';
 export class PersonMenu {
   protected readonly session = inject(Session);
   protected readonly theme = inject(Theme);
+  /** The server names its manual in the page, if it has one. */
+  protected readonly manual = document.querySelector('link[rel=help]')?.getAttribute('href');
   protected readonly name = computed(() => this.session.person()?.name ?? '');
   protected readonly initials = computed(() => {
     const words = this.name().split(/[^\p{L}\p{N}]+/u).filter(Boolean);

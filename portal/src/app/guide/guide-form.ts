@@ -4,7 +4,6 @@ import {
   Component,
   computed,
   effect,
-  ElementRef,
   inject,
   Injector,
   input,
@@ -22,12 +21,13 @@ import { formOf } from '../form/form-of';
 import { Mistake, mistakes } from '../form/mistakes';
 import { NodeDocument } from '../form/node-document';
 import { Unsent } from '../form/unsent';
-import { placeOf } from '../model/guide';
+import { Answers, isAsked, namesIn, placeOf, suggestion } from '../model/guide';
 import { parsePath, Path } from '../model/path';
 import { Attempt } from '../ui/attempt';
 import { ProblemNote } from '../ui/problem-note';
 import { ViolationNote } from '../ui/violation-note';
-import { Asked, Guides } from './guides';
+import { Asked, Guides, pathQuestions } from './guides';
+import { latest } from '../ui/latest';
 
 /** The guide of a list: a few questions, whose answers make an entry and all that it needs. */
 @Component({
@@ -38,7 +38,7 @@ import { Asked, Guides } from './guides';
       <tt-problem [error]="error" canRetry (retry)="loaded.reload()" />
     } @else if (form(); as form) {
       <form [formRoot]="form">
-        @for (section of sections(); track section) {
+        @for (section of sections(); track section[0]) {
           <fieldset class="card">
             @if (section[0].question.section; as name) {
               <legend>{{ name }}</legend>
@@ -51,11 +51,12 @@ import { Asked, Guides } from './guides';
                   [before]="form.text[one.field.key]().value()"
                   [document]="loaded.value()!.document"
                   [target]="target()"
-                  [path]="pathOf(one)"
-                  [isList]="!one.question.path"
+                  [path]="places().get(one)!"
+                  [isList]="!!one.question['entry-of']"
                   [isGuided]="!!one.question.guided"
                   [told]="told(one)"
-                  isAllSaid
+                  [typed]="typed"
+                  isInGuide
                 />
               }
             </div>
@@ -68,7 +69,7 @@ import { Asked, Guides } from './guides';
             }
           </section>
         }
-        @if (attempt.failure(); as error) {
+        @if (attempt.failure() ?? derived.error(); as error) {
           <tt-problem [error]="error" />
         }
         <div class="row form-actions">
@@ -76,7 +77,7 @@ import { Asked, Guides } from './guides';
           @if (canCancel()) {
             <button type="button" class="button" (click)="cancel()">Cancel</button>
           }
-          <button class="button main" [disabled]="form().submitting()">{{ action() }}</button>
+          <button class="button main" [disabled]="form().submitting() || derived.isLoading()">{{ action() }}</button>
         </div>
       </form>
     }
@@ -147,15 +148,45 @@ export class GuideForm {
     source: () => this.loaded.hasValue() && this.loaded.value().document.draft(),
     computation: () => [],
   });
+  private readonly given = computed(() => (this.loaded.hasValue() ? this.loaded.value().document.draft().text : {}));
+  private readonly paths = computed(() =>
+    this.loaded.hasValue()
+      ? pathQuestions(this.loaded.value().prepared)
+          .map(({ field }) => this.given()[field.key])
+          .join(' ')
+      : '',
+  );
+  protected readonly derived = resource({
+    params: () => this.paths() || undefined,
+    loader: () => this.guides.derived(this.loaded.value()!.prepared, this.given()),
+  });
+  private readonly lastDerived = latest(this.derived);
+  /** The questions that are asked after the answers so far. */
+  private readonly asked = computed(() => {
+    const all = this.loaded.hasValue() ? this.loaded.value().prepared.asked : [];
+    return all.filter(({ question }) => isAsked(question, { ...this.lastDerived(), ...this.given() }));
+  });
+  /** Without those to questions that are not asked any more. */
+  private readonly answers = computed<Answers>(() => ({
+    ...this.lastDerived(),
+    ...Object.fromEntries(this.asked().map(({ field: { key } }) => [key, this.given()[key]])),
+  }));
+  private readonly tentative = computed(() => this.guides.tentative(this.loaded.value()!.prepared, this.answers()));
+  protected readonly places = computed(() => new Map(this.asked().map(one => [one, this.pathOf(one)])));
+  protected readonly typed = () => this.tentative().operations;
   protected readonly form = computed(() => {
     if (!this.loaded.hasValue()) return undefined;
     const { document } = this.loaded.value();
-    const submission = { action: () => this.submit(), onInvalid: () => this.focus(mistakes(document, true)[0]?.key) };
-    return untracked(() => formOf(document, () => true, this.injector, submission));
+    const applies = (key: string) => key in this.answers();
+    const submission = {
+      action: () => this.submit(),
+      onInvalid: () => this.focus(mistakes(document, true).find(({ key }) => applies(key))?.key),
+    };
+    return untracked(() => formOf(document, () => true, this.injector, submission, applies));
   });
   protected readonly sections = computed(() => {
     const sections: Asked[][] = [];
-    for (const one of this.loaded.value()?.prepared.asked ?? []) {
+    for (const one of this.asked()) {
       if (one.question.section || !sections.length) sections.push([]);
       sections.at(-1)!.push(one);
     }
@@ -168,19 +199,37 @@ export class GuideForm {
       const { unsent, node, document } = this.loaded.value();
       unsent.keep(node, document);
     });
-    const host = inject<ElementRef<HTMLElement>>(ElementRef).nativeElement;
-    afterRenderEffect(() => this.form() && untracked(() => host.querySelector('input')?.focus()));
+    this.followAnswers();
+    afterRenderEffect(() => this.form() && untracked(() => this.focusFirstGap()));
   }
 
-  protected pathOf({ question }: Asked): Path {
-    const { prepared, document } = this.loaded.value()!;
-    return placeOf(question.path ?? question['entry-of']!, prepared.parent, document.draft().text);
+  /** A default with answers in it follows them, until somebody types something else. */
+  private followAnswers(): void {
+    const suggested = new WeakMap<Asked, string>();
+    effect(() => {
+      for (const one of this.loaded.hasValue() ? this.loaded.value().prepared.asked : []) {
+        if (!namesIn(one.question.default ?? '').length) continue;
+        const [{ key, schema }, before] = [one.field, suggested.get(one) ?? ''];
+        const text = suggestion(one.question.default!, this.answers(), schema);
+        suggested.set(one, text);
+        if (text !== before && this.given()[key] === before) untracked(() => this.form()!.text[key]().value.set(text));
+      }
+    });
+  }
+
+  private focusFirstGap(): void {
+    this.focus((this.asked().find(({ field }) => field.required && !this.given()[field.key]) ?? this.asked()[0]).field.key);
+  }
+
+  private pathOf({ question }: Asked): Path {
+    const [{ parent }, path] = [this.loaded.value()!.prepared, question.path ?? question['entry-of']];
+    return path ? placeOf(path, parent, this.tentative().answers) : parent;
   }
 
   private async submit(): Promise<[]> {
-    const { prepared, document, unsent } = this.loaded.value()!;
+    const { prepared, unsent } = this.loaded.value()!;
     await this.attempt.run(async () => {
-      const { entry, mistakes, violations } = await this.guides.add(prepared, document.draft().text);
+      const { entry, mistakes, violations } = await this.guides.add(prepared, this.answers());
       this.violations.set(violations);
       this.refused.set(mistakes);
       this.focus(mistakes[0]?.key);

@@ -2,19 +2,37 @@ import { inject, Injectable } from '@angular/core';
 import { Operation } from '../api/change-sets';
 import { Configurations } from '../api/configurations';
 import { Problem, Violation } from '../api/problem';
-import { Rights } from '../api/rights';
 import { Schemas } from '../api/schemas';
-import { SYSTEM, TARGETS } from '../api/targets';
 import { Transactions } from '../api/transactions';
 import { Basket } from '../api/basket';
 import { Mistake } from '../form/mistakes';
-import { Field, layout } from '../model/fields';
-import { Answers, entriesOf, hostOf, leavesOf, Made, operationOf, placeOf } from '../model/guide';
+import { Field, layout, putAt } from '../model/fields';
+import {
+  allocating,
+  Answers,
+  answersOfKeys,
+  entriesOf,
+  holderOf,
+  hostOf,
+  isAsked,
+  leavesOf,
+  Made,
+  NAMES_MAX,
+  namesIn,
+  namesOf,
+  operationOf,
+  placeOf,
+} from '../model/guide';
 import { sameAs } from '../model/mending';
 import { inSentence, label, titleOf } from '../model/names';
-import { contains, descend, entryOf, formatPath, keyBelow, objectAround, parsePath, Path, schemaPath } from '../model/path';
-import { Guide, keysOf, Question } from '../model/schema';
+import { contains, descend, entryOf, formatPath, isEntry, keyBelow, parsePath, Path, schemaPath } from '../model/path';
+import { Guide, keysOf, Question, Schema } from '../model/schema';
 import { inWords } from '../ui/violation-note';
+import { Trials } from '../api/trials';
+import { AllowLists, needOf } from '../form/allow-lists';
+import { NOTHING_FREE } from '../form/field-extras';
+import { Hinted } from '../form/hinted';
+import { check, example, toText } from '../model/values';
 
 /** A question with what the model says of it. */
 export interface Asked {
@@ -48,7 +66,9 @@ export class Guides {
   private readonly schemas = inject(Schemas);
   private readonly configurations = inject(Configurations);
   private readonly transactions = inject(Transactions);
-  private readonly rights = inject(Rights);
+  private readonly lists = inject(AllowLists);
+  private readonly hinted = inject(Hinted);
+  private readonly trials = inject(Trials);
   private readonly basket = inject(Basket);
 
   async prepare(target: string, list: Path): Promise<Prepared> {
@@ -59,18 +79,34 @@ export class Guides {
       await Promise.all(leavesOf(guide).map(async ({ path }) => [path, await this.leaf(target, placeOf(path, parent))] as const)),
     );
     const asked = guide.question.map(question =>
-      question.path ? ofLeaf(question, leaves.get(question.path)!) : this.ofList(question, target, parent),
+      question.path
+        ? this.ofPath(question, leaves.get(question.path)!, target, parent)
+        : question.option
+          ? Promise.resolve(ofOptions(question))
+          : this.ofList(question, target, parent),
     );
     return { target, list, parent, guide, leaves, asked: await Promise.all(asked) };
   }
 
   private async leaf(target: string, path: Path): Promise<Field> {
-    const entry = objectAround(path);
+    const entry = holderOf(path);
     const schema = await this.schemas.at(target, entry);
-    const fields = layout(schema, keysOf(schema)).parts.flatMap(part => part.fields);
-    const field = fields.find(({ key }) => key === keyBelow(entry, path));
-    if (field?.schema['x-yang-kind'] !== 'leaf') throw Problem.local(`The guide names ${schemaPath(path)}, which is no leaf of the model.`);
+    const [{ parts }, key] = [layout(schema, keysOf(schema)), keyBelow(entry, path)];
+    const switches = parts.filter(part => part.schema['x-yang-presence']).map(part => ({ ...part, required: false, isKey: false }));
+    const field = [...parts.flatMap(part => part.fields), ...switches].find(one => one.key === key);
+    if (!field) throw Problem.local(`The guide names ${schemaPath(path)}, which is no leaf of the model.`);
     return field;
+  }
+
+  /** A leaf outside all lists shows the value that it has, and an only model in use is chosen already. */
+  private async ofPath(question: Question, leaf: Field, target: string, parent: Path): Promise<Asked> {
+    const place = placeOf(question.path!, parent);
+    let known = isEntry(holderOf(place)) ? '' : toText(await this.configurations.find(target, place, this.basket.view()));
+    if (leaf.schema['x-hint']?.pick === 'model') {
+      const names = new Set((await this.hinted.modelsInUse()).map(({ model }) => model));
+      if (names.size === 1) [known] = names;
+    }
+    return ofLeaf(known ? { ...question, default: known } : question, leaf);
   }
 
   /** An only entry is chosen already. */
@@ -94,17 +130,57 @@ export class Guides {
     return ofLeaf({ default: entries.length === 1 ? String(entries[0][key]) : '', ...question }, picked);
   }
 
+  /**
+   * What a form holds, as far as it fits the types, for pickers and tests that depend on it.
+   *
+   * @returns also the answers, with an example for each name that is missing
+   */
+  tentative(prepared: Prepared, given: Answers): { answers: Answers; operations: Operation[] } {
+    const { target, parent, guide, asked, leaves } = prepared;
+    const answers = { ...given };
+    for (const { question, field } of asked) {
+      const schema = question.path ? single(leaves.get(question.path)!.schema) : field.schema;
+      const text = question.several ? (namesOf(given[question.name])[0] ?? '') : given[question.name];
+      const isNeeded = field.required && isAsked(question, given) && namesIn(question.path ?? '').includes(question.name);
+      answers[question.name] = text && !check(text, schema) ? text : isNeeded ? example(schema) : '';
+    }
+    const { entries, allocations } = entriesOf(guide, parent, answers, leaves);
+    const updates = entries.map((one): Operation => ({ ...operationOf(one, target, parent), operation: 'update' }));
+    return { answers, operations: [...updates, ...allocations.map(({ leaf, length }) => allocating(target, leaf, length))] };
+  }
+
+  /** The further answers that follow from those that are paths. */
+  async derived(prepared: Prepared, given: Answers): Promise<Answers> {
+    const { answers, operations: typed } = this.tentative(prepared, given);
+    const found = pathQuestions(prepared).map(async ({ question: { name, path }, field }) => {
+      if (!answers[name]) return {};
+      const spot = { target: prepared.target, leaf: placeOf(path!, prepared.parent, answers), typed };
+      const wanted = schemaPath(parsePath(answers[name]));
+      const node = (await this.hinted.nodes(field.schema['x-hint']!, spot, wanted)).find(one => one.path === wanted);
+      return answersOfKeys(name, node?.keys ?? []);
+    });
+    return Object.assign({}, ...(await Promise.all(found))) as Answers;
+  }
+
   /** Adds nothing unless all that the guide makes is valid. */
   async add(prepared: Prepared, answers: Answers): Promise<Outcome> {
     const { target, list, parent, guide, leaves } = prepared;
-    const all = entriesOf(guide, parent, answers, leaves);
-    const isThere = await Promise.all(all.map(({ path }) => !contains(path, parent) && this.exists(target, path)));
+    const wrong = await this.wrongAnswers(prepared, answers);
+    if (wrong.length) return { mistakes: wrong, violations: [] };
+    const { entries: all, allocations } = entriesOf(guide, parent, answers, leaves);
+    const isThere = await Promise.all(all.map(({ path }) => isEntry(path) && !contains(path, parent) && this.exists(target, path)));
     const taken = all.find((one, index) => isThere[index] && one.namedBy);
-    const mistakes = [...(taken ? [takenAlready(taken)] : []), ...(await this.wrongAnswers(prepared, answers))];
-    if (mistakes.length) return { mistakes, violations: [] };
+    if (taken) return { mistakes: [takenAlready(taken)], violations: [] };
 
     const made = all.filter((_, index) => !isThere[index]);
-    const operations = [...made.map(one => operationOf(one, target, parent)), ...(await this.allowing(prepared, answers))];
+    const creating = () => made.map(one => operationOf(one, target, parent));
+    // The changes get the values, not the requests: those would overwrite what somebody edits before the commit.
+    for (const { question, leaf, entry, length } of allocations) {
+      const value = await this.trials.value(target, leaf, [...creating(), allocating(target, leaf, length)]);
+      if (value === undefined) return { mistakes: [{ key: question, message: NOTHING_FREE }], violations: [] };
+      putAt(entry.value, keyBelow(entry.path, leaf), value);
+    }
+    const operations = [...creating(), ...(await this.allowing(prepared, answers))];
     const found = await this.transactions.check(operations, this.basket.view());
     const own = found.filter(
       violation => violation.target === target && made.some(({ path }) => contains(path, parsePath(violation.path))),
@@ -114,10 +190,16 @@ export class Guides {
     return { entry: made.find(({ path }) => schemaPath(path) === schemaPath(list))?.path ?? parent, mistakes: [], violations: [] };
   }
 
-  private async wrongAnswers({ target, parent, asked }: Prepared, answers: Answers): Promise<Mistake[]> {
+  private async wrongAnswers({ target, parent, asked, leaves }: Prepared, answers: Answers): Promise<Mistake[]> {
     const found = asked.map(async ({ question, field }) => {
       const [key, answer] = [question.name, answers[question.name]];
-      if (answer && question.host && !hostOf(answer)) return [{ key, message: 'Write a URL that begins with http:// or https://.' }];
+      if (answer && question.several) return wrongNames(key, namesOf(answer), leaves.get(question.path!)!.schema);
+      const lacking = namesIn(question.path ?? '').find(name => !answers[name]);
+      if (answer && answer !== question.default && lacking) {
+        return [{ key: lacking, message: `Fill this in, or clear \u201c${field.schema.title}\u201d.` }];
+      }
+      if (answer && question.host && (!hostOf(answer) || !answer.startsWith('http')))
+        return [{ key, message: 'Write a URL that begins with http:// or https://.' }];
       if (!answer || !question['entry-of']) return [];
       const name = field.schema['x-yang-leafref']!;
       const entry = entryOf(placeOf(question['entry-of'], parent), [name], { [name]: answer });
@@ -132,28 +214,46 @@ export class Guides {
     return (await this.configurations.find(target, entry, { depth: 1, ...this.basket.view() })) !== undefined;
   }
 
-  /** Lets the target's adapter call the hosts of the answers, if it has one and this person may decide that. */
-  private async allowing({ target, guide }: Prepared, answers: Answers): Promise<Operation[]> {
-    const hosts = guide.question.flatMap(({ name, host }) => (host && hostOf(answers[name])) || []);
-    const entry = entryOf(TARGETS, ['name'], { name: target });
-    const path = descend(entry, 'adapter-access/host');
-    if (!hosts.length || (await this.rights.access('write', SYSTEM, path)) !== 'all') return [];
-    type Settings = { connection?: { adapter?: string }; 'adapter-access'?: { host?: string[] } };
-    const settings = await this.configurations.get<Settings>(SYSTEM, entry, { content: 'config', ...this.basket.view() });
-    const allowed = settings['adapter-access']?.host ?? [];
-    const value = [...new Set([...allowed, ...hosts])];
-    return settings.connection?.adapter && value.length > allowed.length
-      ? [{ operation: 'replace', target: SYSTEM, path: formatPath(path), value }]
-      : [];
+  /** Lets the server use the hosts and credentials of the answers, if this person may decide that. */
+  private allowing({ target, asked }: Prepared, answers: Answers): Promise<Operation[]> {
+    const needs = asked.map(({ question, field }) =>
+      needOf(target, question.host ? { calls: {} } : field.schema['x-hint'], answers[question.name]),
+    );
+    return this.lists.adding(needs.filter(need => !!need));
   }
+}
+
+/** Those whose keys other questions depend on. */
+export function pathQuestions({ asked }: Prepared): Asked[] {
+  return asked.filter(({ question: { name } }) => asked.some(({ question }) => question['only-if']?.startsWith(`${name}-key-`)));
+}
+
+/** Of a leaf-list, a guide asks for one value. */
+function single(schema: Schema): Schema {
+  return schema['x-yang-kind'] === 'leaf-list' ? { ...schema.items, description: schema.description, 'x-hint': schema['x-hint'] } : schema;
 }
 
 function ofLeaf(question: Question, leaf: Field): Asked {
   const title = question.title ?? titleOf(leaf.name, leaf.schema);
   const unconditional = { 'x-yang-must': undefined, 'x-yang-when': undefined, 'x-yang-choice': undefined };
-  const schema = { ...leaf.schema, ...unconditional, title, description: question.description ?? leaf.schema.description };
-  const field = { key: question.name, name: question.name, schema, required: question.required ?? leaf.required, isKey: false };
-  return { question, field, first: question.default ?? '' };
+  const type: Schema = question.several ? { type: 'string' } : single(leaf.schema);
+  const schema = { ...type, ...unconditional, title, description: question.description ?? leaf.schema.description };
+  const required = question.required ?? (leaf.required && !schema['x-hint']?.['next-free']);
+  const first = namesIn(question.default ?? '').length ? '' : (question.default ?? '');
+  return { question, field: { key: question.name, name: question.name, schema, required, isKey: false }, first };
+}
+
+function ofOptions(question: Question): Asked {
+  const { name, option } = question;
+  return ofLeaf(question, { key: name, name, required: true, isKey: false, schema: { type: 'string', enum: option } });
+}
+
+function wrongNames(key: string, names: string[], schema: Schema): Mistake[] {
+  if (!names.length || names.length > NAMES_MAX) return [{ key, message: `Give 1 to ${NAMES_MAX} names.` }];
+  return names.flatMap((name, index) => {
+    const fault = names.indexOf(name) < index ? 'It is there twice.' : check(name, schema);
+    return fault ? [{ key, message: `${name}: ${fault}` }] : [];
+  });
 }
 
 function takenAlready({ path, namedBy }: Made): Mistake {

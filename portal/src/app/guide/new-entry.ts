@@ -17,6 +17,7 @@ import { Wish } from '../form/entry-dialog';
 import { NodeDocument } from '../form/node-document';
 import { NodeForm } from '../form/node-form';
 import { OWN_FIELD_PREFIX } from '../form/surroundings';
+import { CredentialsForm, Draft, entryOfCredentials } from './credentials-form';
 
 /** Lets somebody make the entry that a picker lacks. Answers with the value for the picker, or with nothing if they give up. */
 export function askForEntry(injector: Injector, data: Wish): Promise<string | undefined> {
@@ -33,14 +34,23 @@ export function askForEntry(injector: Injector, data: Wish): Promise<string | un
 /** The form of a new entry, above the form that needs it. */
 @Component({
   selector: 'tt-new-entry',
-  imports: [GuideForm, NodeForm, ProblemNote],
+  imports: [CredentialsForm, GuideForm, NodeForm, ProblemNote],
   providers: [OWN_FIELD_PREFIX],
   template: `
     <h2>New {{ source.name }}</h2>
     @if (attempt.failure(); as error) {
       <tt-problem [error]="error" />
     }
-    @if (wish.isGuided && source.schema['x-hint']?.guide) {
+    @if (source.files) {
+      <tt-credentials-form
+        [first]="credentials"
+        [isNew]="true"
+        [isBusy]="attempt.isBusy()"
+        action="Add and choose"
+        (done)="store($event)"
+        (cancelled)="dialog.close()"
+      />
+    } @else if (wish.isGuided && source.schema['x-hint']?.guide) {
       <tt-guide-form
         [target]="source.target"
         [list]="list"
@@ -62,6 +72,7 @@ export function askForEntry(injector: Injector, data: Wish): Promise<string | un
       />
     }
   `,
+  styles: 'tt-credentials-form { padding-bottom: 20px; }',
   host: { class: 'dialog', '(keydown.escape)': 'escape()' },
 })
 export class NewEntry {
@@ -72,6 +83,11 @@ export class NewEntry {
   protected readonly list = formatPath(this.source.list);
   protected readonly attempt = new Attempt();
   protected readonly document = this.begin();
+  protected readonly credentials: Draft = {
+    name: this.wish.text,
+    description: '',
+    files: (this.source.files ?? []).map(name => ({ name, text: '' })),
+  };
 
   constructor() {
     const leaving = inject(Router).events.pipe(filter(event => event instanceof NavigationStart));
@@ -99,11 +115,19 @@ export class NewEntry {
     return isSaved ? [] : Problem.from(this.attempt.failure()).violations;
   };
 
+  protected async store(draft: Draft): Promise<void> {
+    const path = formatPath(entryOf(this.source.list, ['name'], { name: draft.name }));
+    await this.attempt.run(async () => {
+      await this.basket.add([{ operation: 'create', target: this.source.target, path, value: entryOfCredentials(draft) }]);
+      this.dialog.close(draft.name);
+    });
+  }
+
   protected made(entry: Path): void {
     this.dialog.close(entry.at(-1)!.keys[this.source.key]);
   }
 
   protected escape(): void {
-    if (!this.wish.isGuided && !this.document.isChanged()) this.dialog.close();
+    if (!this.source.files && !this.wish.isGuided && !this.document.isChanged()) this.dialog.close();
   }
 }

@@ -23,7 +23,11 @@ describe('a guide', () => {
     leavesOf(guide).map(({ path }) => [path, { schema: { type: path.endsWith('watts') ? 'integer' : 'string' } } as Field]),
   );
   const made = (answers: Record<string, string>) =>
-    entriesOf(guide, parsePath('/room[name=a]'), answers, fields).map(({ path, value, namedBy }) => [formatPath(path), value, namedBy]);
+    entriesOf(guide, parsePath('/room[name=a]'), answers, fields).entries.map(({ path, value, namedBy }) => [
+      formatPath(path),
+      value,
+      namedBy,
+    ]);
 
   it('makes each entry once, the outer ones first, with typed values', () => {
     assert.deepEqual(made({ lamp: 'desk', watts: '40', switch: 'door' }), [

@@ -1,12 +1,12 @@
 import type { Operation } from './api-types';
 import { Field, putAt } from './fields';
-import { contains, formatPath, keyBelow, objectAround, parsePath, Path } from './path';
-import { Guide } from './schema';
-import { fromText } from './values';
+import { contains, formatPath, isEntry, keyBelow, objectAround, parsePath, Path } from './path';
+import { Guide, Question, Schema } from './schema';
+import { check, fromText } from './values';
 
 export type Answers = Record<string, string>;
 
-/** An entry that a guide makes. */
+/** An entry that a guide makes, or a container outside all lists that it gives values. */
 export interface Made {
   path: Path;
   value: Record<string, unknown>;
@@ -14,9 +14,21 @@ export interface Made {
   namedBy?: string;
 }
 
-const ANSWER = /\{([a-z][a-z0-9-]*)\}/g;
+/** A leaf that gets the next free value, since its question has no answer. */
+export interface Allocation {
+  question: string;
+  leaf: Path;
+  entry: Made;
+  length?: number;
+}
 
-function namesIn(text: string): string[] {
+/** Most names in one answer. */
+export const NAMES_MAX = 64;
+
+const ANSWER = /\{([a-z][a-z0-9-]*)\}/g;
+const PORTS: Record<string, number> = { http: 80, https: 443, oci: 443 };
+
+export function namesIn(text: string): string[] {
   return [...text.matchAll(ANSWER)].map(([, name]) => name);
 }
 
@@ -33,36 +45,102 @@ export function placeOf(path: string, parent: Path, answers: Answers = {}): Path
   return path.startsWith('/') ? steps : [...parent, ...steps];
 }
 
+/** The entry around a leaf, or its container if it is in no list. */
+export function holderOf(leaf: Path): Path {
+  return objectAround(leaf).length ? objectAround(leaf) : leaf.slice(0, -1);
+}
+
 /** All leaves that a guide can set. */
-export function leavesOf(guide: Guide): { path: string; value: string }[] {
-  return [...guide.question.flatMap(({ name, path }) => (path ? [{ path, value: `{${name}}` }] : [])), ...(guide.set ?? [])];
+export function leavesOf(guide: Guide): { path: string; value: string; question?: Question }[] {
+  const asked = guide.question.flatMap(question => (question.path ? [{ path: question.path, value: `{${question.name}}`, question }] : []));
+  return [...asked, ...(guide.set ?? [])];
+}
+
+export function isAsked(question: Question, answers: Answers): boolean {
+  const [name, value] = question['only-if']?.split('=') ?? [];
+  return !name || (value === undefined ? !!answers[name] : answers[name] === value);
+}
+
+/** The names in the answer to a question that takes several. */
+export function namesOf(answer = ''): string[] {
+  return answer.split(/[\s,]+/).filter(Boolean);
+}
+
+/** What a default with answers in it comes to; as a name of small letters and dashes where the leaf does not take it as it is. */
+export function suggestion(template: string, answers: Answers, schema: Schema): string {
+  if (namesIn(template).some(name => !answers[name])) return '';
+  const text = filled(template, answers);
+  const words = text.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  return check(text, schema) ? words.join('-') : text;
+}
+
+/** The further answers that a path gives: for each key above its leaf, the name of the list and the path of the key. */
+export function answersOfKeys(name: string, keys: string[]): Answers {
+  const lists = keys.map(key => key.split('/').at(-2));
+  return Object.fromEntries(
+    keys.flatMap((key, index) => [
+      [`${name}-key-${index + 1}`, key],
+      [`${name}-list-${index + 1}`, (lists.indexOf(lists[index]) === index ? lists[index]! : key.split('/').at(-1)!).replace(/\W/g, '_')],
+    ]),
+  );
 }
 
 /**
- * The entries that these answers make, the outer ones first.
+ * The entries that these answers make, the outer ones first, and the leaves in them that wait for the next free value.
  *
  * @param fields what the model says of each leaf, by its path in the guide
  */
-export function entriesOf(guide: Guide, parent: Path, answers: Answers, fields: ReadonlyMap<string, Field>): Made[] {
+export function entriesOf(
+  guide: Guide,
+  parent: Path,
+  all: Answers,
+  fields: ReadonlyMap<string, Field>,
+): { entries: Made[]; allocations: Allocation[] } {
   const made = new Map<string, Made>();
-  for (const { path, value } of leavesOf(guide)) {
-    if (namesIn(path + value).some(name => !answers[name])) continue;
-    const leaf = placeOf(path, parent, answers);
-    const entry = objectAround(leaf);
-    const one = made.get(formatPath(entry)) ?? { path: entry, value: {}, namedBy: namesIn(path).at(-1) };
-    made.set(formatPath(entry), one);
-    putAt(one.value, keyBelow(entry, leaf), fromText(filled(value, answers), fields.get(path)!.schema));
+  const allocations: Allocation[] = [];
+  for (const { path, value, question } of leavesOf(guide)) {
+    if (question && !isAsked(question, all)) continue;
+    const { schema } = fields.get(path)!;
+    const free = question && !all[question.name] ? schema['x-hint']?.['next-free'] : undefined;
+    const used = namesIn(free ? path : path + value);
+    for (const answers of used.every(name => all[name]) ? variants(guide, used, all) : []) {
+      const leaf = placeOf(path, parent, answers);
+      const place = holderOf(leaf);
+      const entry = made.get(formatPath(place)) ?? { path: place, value: {}, namedBy: namesIn(path).at(-1) };
+      made.set(formatPath(place), entry);
+      if (free) allocations.push({ question: question!.name, leaf, entry, length: free.length });
+      else putAt(entry.value, keyBelow(place, leaf), jsonOf(filled(value, answers), schema));
+    }
   }
-  return [...made.values()].sort((a, b) => a.path.length - b.path.length);
+  return { entries: [...made.values()].sort((a, b) => a.path.length - b.path.length), allocations };
+}
+
+/** The answers once for each name in those of them that take several. */
+function variants(guide: Guide, used: string[], answers: Answers): Answers[] {
+  return guide.question
+    .filter(({ name, several }) => several && used.includes(name))
+    .reduce((all, { name }) => all.flatMap(one => namesOf(answers[name]).map(text => ({ ...one, [name]: text }))), [answers]);
+}
+
+function jsonOf(text: string, schema: Schema): unknown {
+  if (schema['x-yang-presence']) return {};
+  return schema['x-yang-kind'] === 'leaf-list' ? [fromText(text, schema.items!)] : fromText(text, schema);
 }
 
 /** What is around the guide's list exists already, and only gets values. */
 export function operationOf({ path, value }: Made, target: string, parent: Path): Operation {
-  return { operation: contains(path, parent) ? 'update' : 'create', target, path: formatPath(path), value };
+  return { operation: contains(path, parent) || !isEntry(path) ? 'update' : 'create', target, path: formatPath(path), value };
+}
+
+/** Asks for the next free value of a leaf. */
+export function allocating(target: string, leaf: Path, length?: number): Operation {
+  return { operation: 'allocate', target, path: formatPath(leaf), ...(length ? { value: { length } } : {}) };
 }
 
 /** Host and port of a URL, as an allow-list has them; nothing for any other text. */
 export function hostOf(text: string): string | undefined {
-  const url = /^https?:\/\//.test(text) && URL.canParse(text) ? new URL(text) : undefined;
-  return url && `${url.hostname}:${url.port || (url.protocol === 'https:' ? 443 : 80)}`;
+  const [, scheme, rest] = text.match(/^(https?|oci):\/\/(.*)/) ?? [];
+  const plain = `${scheme === 'http' ? 'http' : 'https'}://${rest}`;
+  const url = scheme && URL.canParse(plain) ? new URL(plain) : undefined;
+  return url && `${url.hostname}:${url.port || PORTS[scheme]}`;
 }

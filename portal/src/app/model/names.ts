@@ -39,6 +39,18 @@ export function pluralOf(name: string, schema?: Schema): string {
   return schema?.['x-hint']?.plural ?? plural(schema?.title ?? name);
 }
 
+/** What the lists below a node are called. Those of one name get what is around them too: "Interfaces (LLDP)". */
+export function listNames(lists: { key: string; name: string; schema: Schema }[]): string[] {
+  const names = lists.map(({ name, schema }) => pluralOf(name, schema));
+  return lists.map(({ key }, index) => {
+    if (names.filter(name => name === names[index]).length === 1) return names[index];
+    const steps = key.split('/');
+    const around = steps.slice(0, -1).filter(step => label(step) !== names[index]);
+    const where = around.length ? around.map(label).join(', ') : steps[0].includes(':') ? steps[0].split(':')[0] : '';
+    return where ? `${names[index]} (${where})` : names[index];
+  });
+}
+
 /** The name in lower case, to stand inside a sentence; abbreviations stay as they are. */
 export function inSentence(text: string): string {
   return /^[A-Z][a-z]/.test(text) || /^[A-Z] /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;

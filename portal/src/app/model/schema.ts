@@ -15,11 +15,14 @@ export interface Question {
   name: string;
   path?: string;
   'entry-of'?: string;
+  option?: string[];
   title?: string;
   description?: string;
   section?: string;
   default?: string;
   required?: boolean;
+  'only-if'?: string;
+  several?: boolean;
   guided?: boolean;
   host?: boolean;
 }
@@ -31,6 +34,9 @@ export interface Guide {
   question: Question[];
   set?: { path: string; value: string }[];
 }
+
+/** Which nodes of a model a path may name. */
+export type PathKind = 'configuration' | 'setting' | 'measurement' | 'value' | 'leaf';
 
 /** How people want to see a node; operators change it below `/system/hints`. */
 export interface Hint {
@@ -46,10 +52,25 @@ export interface Hint {
   /** The list whose entries a new one can begin from. */
   template?: string;
   guide?: Guide;
+  /** Of a container of state: the checks that it reports. */
+  check?: { name: string; title: string }[];
   /** Of the root: the lists whose guides lead through an empty target, and the adapter that it gets. */
   setup?: string[];
   adapter?: string;
+  purpose?: string;
+  /** These are of a leaf; `trimtab-guides.yang` describes them. */
+  pick?: 'offered' | 'target' | 'model' | 'version' | 'adapter' | 'role' | 'user' | 'group' | 'credentials' | PathKind;
+  'pick-of'?: string;
+  'units-of'?: string;
+  'credential-file'?: string[];
+  'needs-members'?: boolean;
+  'not-copied'?: boolean;
+  'next-free'?: { length?: number };
+  calls?: { 'allow-list'?: string; 'is-host'?: boolean; protocol?: Protocol; 'test-path'?: string; credentials?: string };
 }
+
+/** What a test of a connection speaks. */
+export type Protocol = 'http' | 'kubernetes' | 'git' | 'gnmi';
 
 /** One node of a model as JSON Schema, in the form of `GET /api/v1/models/{model}/{version}/schema`. */
 export interface Schema {
@@ -83,6 +104,9 @@ export interface Schema {
   /** The names of the node's actions; of the root, its RPCs. */
   'x-yang-actions'?: string[];
   'x-yang-key'?: string;
+  'x-yang-unique'?: string[];
+  /** For each statement that keeps others from having the value: what it is used once in. */
+  'x-used-once'?: string[][];
   'x-yang-ordered-by'?: 'user';
   'x-yang-presence'?: boolean;
   'x-yang-secret'?: boolean;

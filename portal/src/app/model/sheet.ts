@@ -1,7 +1,7 @@
 import { Field, layout, valueAt } from './fields';
 import { label, titleOf } from './names';
 import { isState, keysOf, Schema } from './schema';
-import { enumText, toText } from './values';
+import { enumText, MASK, toText } from './values';
 
 /** Entries of a list as rows of a spreadsheet: what is exported can be pasted back. */
 
@@ -15,7 +15,8 @@ export function sheetFields(list: Schema): Field[] {
 /** The names of the columns, longer where two would be the same. */
 export function headersOf(fields: Field[]): string[] {
   const short = fields.map(field => titleOf(field.name, field.schema));
-  return fields.map((field, index) => (short.filter(name => name === short[index]).length > 1 ? whole(field) : short[index]));
+  const headers = fields.map((field, index) => (short.filter(name => name === short[index]).length > 1 ? whole(field) : short[index]));
+  return new Set(headers).size === headers.length ? headers : fields.map(field => field.key);
 }
 
 function whole(field: Field): string {
@@ -32,7 +33,13 @@ export function csvOf(rows: string[][]): string {
   return '\ufeff' + rows.map(row => row.map(cell => escaped(harmless(cell))).join(',') + '\r\n').join('');
 }
 
+/** The cell of a field as it stands in an exported file. */
+export function exportedCell(entry: unknown, field: Field): string {
+  return harmless(cellOf(valueAt(entry, field.key), field.schema));
+}
+
 function cellOf(value: unknown, schema: Schema): string {
+  if (value !== undefined && schema['x-yang-secret']) return MASK;
   if (schema['x-yang-kind'] !== 'leaf-list') return toText(value);
   const texts = ((value as unknown[] | undefined) ?? []).map(toText);
   return texts.some(text => text.includes(',')) ? texts.join('\n') + '\n' : texts.join(', ');
@@ -40,11 +47,11 @@ function cellOf(value: unknown, schema: Schema): string {
 
 /** A spreadsheet would run a text that looks like a formula, whoever wrote it. An apostrophe before it stops that. */
 function harmless(text: string): string {
-  return /^[=+\-@\t\r]/.test(text) && !/^-?[\d.]+$/.test(text) ? `'${text}` : text;
+  return /^'*[=+\-@\t\r]/.test(text) && !/^-?[\d.]+$/.test(text) ? `'${text}` : text;
 }
 
 function escaped(cell: string): string {
-  return /[",\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
+  return /[",;\t\r\n]|^\s|\s$/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }
 
 /** The cells of what was copied from a spreadsheet, or of a CSV file; empty lines are left out. */
@@ -83,12 +90,13 @@ function cellsBetween(separator: string, text: string): string[][] {
 
 /** Which value a column is, by its name or that in the model; undefined for a name that is not known. */
 export function fieldFor(header: string, fields: Field[]): Field | undefined {
-  const wanted = simple(header);
+  const [wanted, headers] = [simple(header), headersOf(fields)];
   const isCalled = (names: (field: Field) => string[]) => {
     const found = fields.filter(field => names(field).some(name => simple(name) === wanted));
     return found.length === 1 ? found[0] : undefined;
   };
-  return isCalled(field => [field.key, whole(field)]) ?? isCalled(field => [field.name, titleOf(field.name, field.schema)]);
+  const exported = fields.find((_, index) => headers[index] === header);
+  return exported ?? isCalled(field => [field.key, whole(field)]) ?? isCalled(field => [field.name, titleOf(field.name, field.schema)]);
 }
 
 function simple(name: string): string {
@@ -97,7 +105,7 @@ function simple(name: string): string {
 
 /** What a cell says, as a form would hold it: one text, or those of a leaf-list. */
 export function textsOf(cell: string, schema: Schema): string[] {
-  const text = cell.replace(/^'(?=[=+\-@\t\r])/, '');
+  const text = cell.replace(/^'(?='*[=+\-@\t\r])/, '');
   if (schema['x-yang-kind'] !== 'leaf-list') return [written(text.trim(), schema)];
   return text.split(text.includes('\n') ? '\n' : ',').map(item => written(item.trim(), schema.items ?? {})).filter(Boolean);
 }

@@ -15,6 +15,14 @@ export interface Card {
   load: () => Promise<Type<unknown>>;
 }
 
+/** A page that fills a list from files that others have made. It has the inputs `target` and `path`. */
+export interface Importer extends View {
+  /** The list's path without keys. */
+  at: string;
+  /** A member of the list's entries without which the page is of no use. */
+  needs: string;
+}
+
 /** What the folder of a model adds to the portal. */
 export interface ModelPages {
   model: string;
@@ -24,6 +32,7 @@ export interface ModelPages {
   /** In the menu of one of its outermost entries. */
   entryViews?: View[];
   cards?: Card[];
+  importers?: Importer[];
   /** A component on the first page, for what is under way. It shows nothing if nothing is. */
   underWay?: () => Promise<Type<unknown>>;
 }

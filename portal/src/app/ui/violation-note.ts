@@ -36,7 +36,7 @@ import { PlaceLink } from './place-link';
       </p>
     }
   `,
-  styles: '.mends { display: flex; flex-wrap: wrap; gap: 0 5px; }',
+  styles: ':host { display: block; overflow-wrap: anywhere; } .mends { display: flex; flex-wrap: wrap; gap: 0 5px; }',
   host: { '[title]': 'violation().path' },
 })
 export class ViolationNote {

@@ -8,13 +8,18 @@ import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { STATUS } from './words';
+import { AddSetting } from '../../ui/add-setting';
+import { RulesCard } from './rules-card';
 
 /** The changes that need a second person. */
 @Component({
   selector: 'tt-approvals',
-  imports: [Ago, Empty, Pill, ProblemNote, RouterLink],
+  imports: [AddSetting, Ago, Empty, Pill, ProblemNote, RouterLink, RulesCard],
   template: `
-    <h1>Approvals</h1>
+    <div class="row">
+      <h1 class="grow">Approvals</h1>
+      <tt-add-setting list="/system/approvals/rule" label="Add rule" />
+    </div>
     <p class="soft">Changes that need a second person.</p>
     @if (all.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="all.reload()" />
@@ -50,10 +55,11 @@ import { STATUS } from './words';
             </tbody>
           </table>
         } @else {
-          <tt-empty title="No requests">Which changes need a second person is in the server's settings, under Approval rules.</tt-empty>
+          <tt-empty title="No requests">A change waits here when a rule asks for a second person.</tt-empty>
         }
       </div>
     }
+    <tt-rules-card />
   `,
   styles: '.card, tt-problem { margin-top: 16px; } td { overflow-wrap: anywhere; }',
 })

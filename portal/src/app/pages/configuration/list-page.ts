@@ -12,6 +12,7 @@ import { understand } from '../../model/filter';
 import { brief, entryTitle, inSentence, pluralOf, titleOf } from '../../model/names';
 import { descend, entryOf, formatPath, Path, schemaPath } from '../../model/path';
 import { isState, Schema } from '../../model/schema';
+import { MASK } from '../../model/values';
 import { csvOf, headersOf, sheetFields, tableOf } from '../../model/sheet';
 import { Attempt } from '../../ui/attempt';
 import { CopyButton } from '../../ui/copy-button';
@@ -19,6 +20,7 @@ import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';
 import { FilterBox } from '../../ui/filter-box';
 import { Icon } from '../../ui/icon';
+import { ImportLink } from '../../ui/import-link';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { PlaceLink } from '../../ui/place-link';
@@ -43,7 +45,7 @@ type Entry = Record<string, unknown>;
  */
 @Component({
   selector: 'tt-list-page',
-  imports: [ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
+  imports: [ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, ImportLink, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
   templateUrl: './list-page.html',
   styleUrl: './list-page.scss',
   host: { '(document:paste)': 'paste($event)' },
@@ -174,8 +176,10 @@ export class ListPage {
     return text === this.title(entry) ? '' : text;
   }
 
+  /** A table shows no secret, not even to those who may read it. */
   protected value(entry: Entry, field: Field): unknown {
-    return valueAt(entry, field.key);
+    const value = valueAt(entry, field.key);
+    return value !== undefined && field.schema['x-yang-secret'] ? MASK : value;
   }
 
   protected isChanged(entry: Entry): boolean {

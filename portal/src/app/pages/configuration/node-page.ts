@@ -10,7 +10,7 @@ import { SYSTEM } from '../../api/targets';
 import { writeAccess } from '../../api/rights';
 import { Basket } from '../../api/basket';
 import { Field, fieldsQuery, layout, Part, valueAt } from '../../model/fields';
-import { brief, entryTitle, titleOf } from '../../model/names';
+import { brief, entryTitle, listNames, titleOf } from '../../model/names';
 import { nameOf } from '../../model/objects';
 import { child, contains, descend, formatPath, isEntry, parsePath, Path } from '../../model/path';
 import { isState, keysOf, Schema } from '../../model/schema';
@@ -26,6 +26,7 @@ import { RemarksCard } from '../../ui/remarks-card';
 import { TargetSync } from '../../ui/target-sync';
 import { PastNote, viewOfPage } from '../../ui/view';
 import { BeginCard } from './begin-card';
+import { ChecklistCard } from './checklist-card';
 import { DialCards } from './dial-cards';
 import { FlowSide } from './flow-side';
 import { ModelCards } from './model-cards';
@@ -37,7 +38,7 @@ import { GitNote } from './git-note';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [ActionButtons, BeginCard, Crumbs, DialCards, FlowSide, GitNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, ChecklistCard, Crumbs, DialCards, FlowSide, GitNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })
@@ -53,8 +54,12 @@ export class NodePage {
 
   private readonly layout = computed(() => {
     const { parts, lists } = layout(this.schema(), keysOf(this.schema()));
-    return { parts, lists: lists.map(list => ({ ...list, path: descend(this.path(), list.key) })) };
+    const checklists = parts.filter(part => part.key && part.schema['x-hint']?.check);
+    const others = lists.filter(list => !checklists.some(({ key }) => list.key.startsWith(`${key}/`)));
+    const titles = listNames(others);
+    return { checklists, parts: parts.filter(part => !checklists.includes(part)), lists: others.map((list, index) => ({ ...list, title: titles[index], path: descend(this.path(), list.key) })) };
   });
+  protected readonly checklists = computed(() => (this.isPresent() ? this.layout().checklists : []));
   /** An entry that connects others is drawn between them, where hints say so. */
   protected readonly sides = computed(() => {
     const { left, right, first = [] } = this.schema()['x-hint'] ?? {};

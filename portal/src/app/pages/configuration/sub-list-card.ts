@@ -3,7 +3,7 @@ import { RouterLink } from '@angular/router';
 import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { writeAccess } from '../../api/rights';
-import { brief, entryTitle, pluralOf } from '../../model/names';
+import { brief, entryTitle } from '../../model/names';
 import { entryOf, formatPath, Path } from '../../model/path';
 import { isState, keysOf, Schema } from '../../model/schema';
 import { Icon } from '../../ui/icon';
@@ -52,8 +52,8 @@ export class SubListCard {
   readonly schema = input.required<Schema>();
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
+  readonly name = input.required<string>();
 
-  protected readonly name = computed(() => pluralOf(this.path().at(-1)!.name, this.schema()));
   protected readonly about = computed(() => brief(this.schema().description));
   private readonly write = writeAccess(this.target, this.path);
   protected readonly mayAdd = computed(() => this.write() === 'all' && !isState(this.schema()) && !this.view.revision());

@@ -9,7 +9,7 @@ import { Empty } from '../../ui/empty';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
-import { CredentialsForm, Draft } from './credentials-form';
+import { CredentialsForm, Draft, entryOfCredentials } from '../../guide/credentials-form';
 
 interface Stored {
   name: string;
@@ -57,9 +57,8 @@ export class CredentialsPage {
     this.draft.set({ name: one.name, description: one.description ?? '', files: this.filesOf(one).map(name => ({ name, text: '' })) });
   }
 
-  protected store({ name, description, files }: Draft): Promise<void> {
-    const value = { ...(description ? { description } : {}), files: Object.fromEntries(files.map(file => [file.name, file.text])) };
-    return this.review({ operation: 'replace', target: 'system', path: pathOf(name), value });
+  protected store(draft: Draft): Promise<void> {
+    return this.review({ operation: 'replace', target: 'system', path: pathOf(draft.name), value: entryOfCredentials(draft) });
   }
 
   protected remove({ name }: Stored): Promise<void> {

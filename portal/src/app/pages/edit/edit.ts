@@ -25,6 +25,7 @@ import { Crumbs } from '../../ui/crumbs';
 import { latest } from '../../ui/latest';
 import { pageOf } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
+import { copyOf } from '../../model/copy';
 
 /** With more changes than this, the rules are checked in the review only. */
 const CHECKED_MAX = 200;
@@ -49,6 +50,7 @@ const CHECKED_MAX = 200;
     @if (loaded.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="loaded.reload()" />
     } @else if (loaded.hasValue()) {
+      @if (loaded.value().leftOut.length) { <p class="soft">Not copied, since each is used only once: {{ loaded.value().leftOut.join(', ') }}.</p> }
       <tt-node-form
         [document]="loaded.value().document" [target]="target()" [path]="place()" [isNew]="isNew()" [(asJson)]="asJson"
         action="Add to changes" [save]="save" [violations]="violations()" [wanted]="field()" [templates]="loaded.value().templates" (cancelled)="cancel()"
@@ -91,11 +93,12 @@ export class EditPage {
       const schema = await this.schemas.get(await this.targets.get(target, abortSignal), schemaPath(place));
       const keys = keysOf(schema);
       const all = writable(layout(schema, keys));
-      const node = isNew ? await this.copy(target, from, keys, all, abortSignal) : await this.read(target, place, all, abortSignal);
+      const copy = isNew && from ? await this.copy(target, parsePath(from), all, abortSignal) : { node: {}, leftOut: [] };
+      const node = isNew ? copy.node : await this.read(target, place, all, abortSignal);
       const document = new NodeDocument(all, node);
       const unsent = new Unsent(`${this.session.person()?.name} ${target} ${formatPath(place)} ${isNew} ${from}`);
       this.isRestored.set(unsent.restore(document, node));
-      return { keys, node, document, unsent, templates: isNew && !from ? schema['x-hint']?.template : undefined };
+      return { keys, node, leftOut: copy.leftOut, document, unsent, templates: isNew && !from ? schema['x-hint']?.template : undefined };
     },
   });
 
@@ -136,11 +139,9 @@ export class EditPage {
     });
   }
 
-  /** All that another entry has, but for its keys; nothing where there is no other. */
-  private async copy(target: string, from: string, keys: string[], all: Layout, signal: AbortSignal): Promise<unknown> {
-    if (!from) return {};
-    const entry = await this.read(target, parsePath(from), all, signal);
-    return Object.fromEntries(Object.entries(entry as object).filter(([name]) => !keys.includes(name)));
+  private async copy(target: string, from: Path, all: Layout, signal: AbortSignal): Promise<ReturnType<typeof copyOf>> {
+    const entry = (await this.read(target, from, all, signal)) as Record<string, unknown>;
+    return copyOf(entry, await this.schemas.withLists(await this.targets.get(target, signal), schemaPath(from), [entry]));
   }
 
   private async read(target: string, place: Path, all: Layout, signal?: AbortSignal): Promise<unknown> {

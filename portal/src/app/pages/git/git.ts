@@ -7,11 +7,12 @@ import { Empty } from '../../ui/empty';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
+import { AddSetting } from '../../ui/add-setting';
 
 /** The repositories: what has been seen, applied and written, what is wrong, and the latched values. */
 @Component({
   selector: 'tt-git',
-  imports: [Ago, Empty, Pill, ProblemNote, RouterLink],
+  imports: [AddSetting, Ago, Empty, Pill, ProblemNote, RouterLink],
   templateUrl: './git.html',
   styles: `
     .card,

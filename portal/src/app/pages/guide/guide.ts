@@ -5,6 +5,7 @@ import { GuideForm } from '../../guide/guide-form';
 import { parsePath, Path } from '../../model/path';
 import { Crumbs } from '../../ui/crumbs';
 import { pageOf } from '../../ui/place-link';
+import { SYSTEM } from '../../api/targets';
 
 /** Makes an entry of a list with the list's guide. */
 @Component({
@@ -17,9 +18,9 @@ import { pageOf } from '../../ui/place-link';
     <tt-guide-form
       [target]="target()"
       [list]="path()"
-      action="Add to changes"
+      [action]="isSetting() ? 'Review' : 'Add to changes'"
       canCancel
-      (done)="leave($event)"
+      (done)="isSetting() ? review() : leave($event)"
       (cancelled)="leave(place())"
     />
   `,
@@ -37,6 +38,13 @@ export class GuidePage {
     loader: ({ params }) => this.schemas.at(params.target, params.place),
   });
   protected readonly guide = computed(() => (this.schema.hasValue() ? this.schema.value()['x-hint']?.guide : undefined));
+
+  /** A setting of the server is complete by itself, so its guide leads on to the commit. */
+  protected readonly isSetting = computed(() => this.target() === SYSTEM);
+
+  protected review(): void {
+    void this.router.navigate(['/changes']);
+  }
 
   protected leave(place: Path): void {
     const { link, query } = pageOf(this.target(), place);

@@ -4,7 +4,8 @@ import { Events } from '../../api/events';
 import { mayUndo } from '../../api/rights';
 import { SYSTEM, TARGETS } from '../../api/targets';
 import { editsOf, Transactions } from '../../api/transactions';
-import { parsePath, schemaPath } from '../../model/path';
+import { parsePath } from '../../model/path';
+import { namesAdded } from '../../model/relative';
 import { Ago } from '../../ui/ago';
 import { EditsTable } from '../../ui/edits-table';
 import { Icon } from '../../ui/icon';
@@ -39,8 +40,8 @@ export class TransactionPage {
   /** Targets that are new with it: people go there next. */
   protected readonly added = computed(() =>
     this.edits()
-      .filter(({ target, path, before }) => target === SYSTEM && before === undefined && schemaPath(parsePath(path)) === schemaPath(TARGETS))
-      .map(({ path }) => parsePath(path).at(-1)!.keys['name']),
+      .filter(({ target, before }) => target === SYSTEM && before === undefined)
+      .flatMap(({ path, after }) => namesAdded(TARGETS, parsePath(path), after)),
   );
   protected readonly backends = computed(() => (this.transaction.hasValue() ? this.transaction.value().targets.filter(target => target.status) : []));
 

@@ -7,17 +7,23 @@ import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { MODE } from './words';
+import { AddSetting } from '../../ui/add-setting';
+import { MissingAccounts } from './missing-accounts';
 
 /** The programs that change settings by themselves. */
 @Component({
   selector: 'tt-loops',
-  imports: [Empty, Pill, ProblemNote, RouterLink],
+  imports: [AddSetting, Empty, MissingAccounts, Pill, ProblemNote, RouterLink],
   template: `
-    <h1>Control loops</h1>
+    <div class="row">
+      <h1 class="grow">Control loops</h1>
+      <tt-add-setting list="/system/loops/loop" label="Add loop" />
+    </div>
     <p class="soft">Programs that change settings by themselves, inside guard rails.</p>
     @if (all.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="all.reload()" />
     } @else if (shown(); as loops) {
+      <tt-missing-accounts [loops]="loops" />
       <div class="card tight">
         @if (loops.length) {
           <table class="table folds">
@@ -46,7 +52,9 @@ import { MODE } from './words';
             </tbody>
           </table>
         } @else {
-          <tt-empty title="No loops yet">A loop is a service account with rules in the server's settings, under Guard rails.</tt-empty>
+          <tt-empty title="No loops yet"
+            >A loop is a program that may change certain settings, within bounds that an administrator gives it.</tt-empty
+          >
         }
       </div>
     }

@@ -13,6 +13,7 @@ import { keysOf } from '../../model/schema';
 import { fieldFor, headersOf, sheetFields, tableIn } from '../../model/sheet';
 import { Attempt } from '../../ui/attempt';
 import { Crumbs } from '../../ui/crumbs';
+import { ImportLink } from '../../ui/import-link';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
@@ -27,7 +28,7 @@ const PAUSE = 300;
 /** Rows of a spreadsheet become entries of a list. Everything is checked before anything goes to the changes. */
 @Component({
   selector: 'tt-paste',
-  imports: [Crumbs, Pill, ProblemNote, ViolationNote],
+  imports: [Crumbs, ImportLink, Pill, ProblemNote, ViolationNote],
   templateUrl: './paste.html',
   styleUrl: './paste.scss',
 })
@@ -55,7 +56,7 @@ export class PastePage {
       const known = new Set(all.parts.flatMap(part => part.fields).map(field => field.key));
       const fields = sheetFields(schema).filter(field => known.has(field.key));
       const headers = headersOf(fields);
-      return { keys, layout: all, fields, headers, example: headers.slice(0, 4).join(', ') };
+      return { schema, keys, layout: all, fields, headers, example: headers.slice(0, 4).join(', ') };
     },
   });
   private readonly table = computed(() => tableIn(this.text(), this.model.hasValue() ? this.model.value().fields : []));

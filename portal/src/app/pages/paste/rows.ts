@@ -7,7 +7,7 @@ import { Field, Layout, putAt } from '../../model/fields';
 import { sameAs } from '../../model/mending';
 import { label, titleOf } from '../../model/names';
 import { contains, formatPath, keyBelow, parsePath, Path } from '../../model/path';
-import { textsOf } from '../../model/sheet';
+import { exportedCell, textsOf } from '../../model/sheet';
 
 export interface Cell {
   text: string;
@@ -45,8 +45,10 @@ export function identity(keys: string[], entry: Record<string, unknown>): string
 export function rowsOf(table: string[][], columns: (Field | undefined)[], list: List): Row[] {
   const seen = new Set<string>();
   const shortened = new Map([...list.entries.keys()].map(id => [JSON.stringify((JSON.parse(id) as string[]).map(withoutZeros)), id]));
+  const ofKeys = (cell: (field: Field, index: number) => string) => JSON.stringify(columns.map((field, index) => field?.isKey && cell(field, index)));
+  const exported = new Map([...list.entries.values()].map(entry => [ofKeys(field => exportedCell(entry, field)), entry]));
   return table.map((cells, index) => {
-    const row = rowOf(cells, columns, list, index + 1);
+    const row = rowOf(cells, columns, list, index + 1, exported.get(ofKeys((_, column) => cells[column] ?? '')));
     const id = formatPath(row.path);
     const meant = row.isNew && shortened.get(identity(list.keys, row.path.at(-1)!.keys));
     if (meant) row.faults.push(`A spreadsheet has dropped the zeros at the start of ${(JSON.parse(meant) as string[]).join(', ')}. Use the XLSX export.`);
@@ -56,14 +58,16 @@ export function rowsOf(table: string[][], columns: (Field | undefined)[], list: 
   });
 }
 
-function rowOf(texts: string[], columns: (Field | undefined)[], list: List, number: number): Row {
+/** @param exported the entry whose keys an export spells as the row does */
+function rowOf(texts: string[], columns: (Field | undefined)[], list: List, number: number, exported: unknown): Row {
   const { target, keys, layout } = list;
   const pasted = draftOf(layout, {});
   fill(pasted, texts, columns);
-  const present = list.entries.get(identity(keys, pasted.text));
+  const present = exported ?? list.entries.get(identity(keys, pasted.text));
   const before = draftOf(layout, present);
   const after = structuredClone(before);
-  fill(after, texts, columns);
+  const edited = columns.map((field, index) => (field && present !== undefined && isAsExported(texts[index] ?? '', present, field) ? undefined : field));
+  fill(after, texts, edited);
   settled(layout, after);
   const path = [...list.path.slice(0, -1), { name: list.path.at(-1)!.name, keys: Object.fromEntries(keys.map(key => [key, after.text[key]])) }];
   const isNew = present === undefined;
@@ -71,12 +75,18 @@ function rowOf(texts: string[], columns: (Field | undefined)[], list: List, numb
     number,
     path,
     isNew,
-    cells: columns.map((field, index) => cellOf(texts[index] ?? '', field, layout, before, after, isNew)),
+    cells: columns.map((_, index) => cellOf(texts[index] ?? '', edited[index], layout, before, after, isNew)),
     faults: isNew ? missing(columns, layout, after) : [],
     operations: isNew
       ? [{ operation: 'create', target, path: formatPath(path), value: objectOf('', layout, after) }]
       : together(operations(layout, before, after, target, path), target, path),
   };
+}
+
+/** A cell that nobody has edited keeps its value, also one that no cell can spell. Spreadsheets change blanks and line ends by themselves. */
+function isAsExported(cell: string, entry: unknown, field: Field): boolean {
+  const plain = (text: string) => text.replace(/\r\n?/g, '\n').trim();
+  return plain(cell) === plain(exportedCell(entry, field));
 }
 
 /** One operation for all new values of an entry: a change set has room for so many only. */

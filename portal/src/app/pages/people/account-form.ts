@@ -52,6 +52,7 @@ export class AccountForm {
   );
 
   private async save(): Promise<void> {
+    if (!this.roles().isComplete()) return;
     const { name, description } = this.typed();
     this.saved.emit({ name, changes: { description, groups: this.roles().all() } });
   }

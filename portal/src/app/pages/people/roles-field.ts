@@ -30,13 +30,15 @@ const OTHER = '*';
         @if (role() === other) {
           <input class="input" aria-label="Name of the group" placeholder="Name of the group" autocomplete="off" spellcheck="false" [value]="name()" (input)="name.set($any($event.target).value)" />
         } @else if (role() && role() !== 'administrator') {
-          <select class="input" aria-label="Where" [value]="target()" (change)="target.set($any($event.target).value)">
-            <option value="">for all targets</option>
-            @for (one of targets.hasValue() ? targets.value() : []; track one.name) { <option [value]="one.name">for {{ one.name }} only</option> }
+          <select class="input" aria-label="Where" (change)="target.set($any($event.target).value)">
+            @if (isOpen()) { <option selected disabled>Choose where</option> }
+            <option value="" [selected]="target() === ''">for all targets</option>
+            @for (one of targets.hasValue() ? targets.value() : []; track one.name) { <option [value]="one.name" [selected]="target() === one.name">for {{ one.name }} only</option> }
           </select>
         }
-        @if (picked()) { <button type="button" class="button" (click)="add()">Add another</button> }
+        @if (picked() && !isOpen()) { <button type="button" class="button" (click)="add()">Add another</button> }
       </div>
+      @if (isOpen() && isSent()) { <p class="wrong" role="alert">Choose the target that they administer.</p> }
       <p class="soft small">{{ about() }}</p>
       <tt-add-elsewhere [link]="['/roles']" (back)="roles.reload()">Define another role</tt-add-elsewhere>
       @if (roles.error() ?? targets.error(); as error) { <tt-problem [error]="error" canRetry (retry)="roles.reload(); targets.reload()" /> }
@@ -63,11 +65,23 @@ export class RolesField {
   protected readonly targets = resource({ loader: async ({ abortSignal }) => (await this.places.list(abortSignal)).filter(({ name }) => name !== SYSTEM) });
   protected readonly chosen = linkedSignal(() => this.groups());
   protected readonly role = signal('');
-  protected readonly target = signal('');
+  /** Empty for all. The administrator of an enterprise gets all of them only if somebody says so. */
+  protected readonly target = linkedSignal<string, string | undefined>({
+    source: this.role,
+    computation: (role, previous) => (role && previous?.value) || (role === 'enterprise-administrator' ? undefined : ''),
+  });
+  protected readonly isOpen = computed(() => this.target() === undefined);
+  protected readonly isSent = signal(false);
   protected readonly name = signal('');
   /** What the fields say now. */
-  protected readonly picked = computed(() => (this.role() === OTHER ? this.name().trim() : this.role() && groupOf({ role: this.role(), target: this.role() === 'administrator' ? '' : this.target() })));
+  protected readonly picked = computed(() => (this.role() === OTHER ? this.name().trim() : this.role() && groupOf({ role: this.role(), target: this.role() === 'administrator' ? '' : (this.target() ?? '') })));
   protected readonly about = computed(() => (this.roles.hasValue() ? (this.roles.value().find(({ name }) => name === this.role())?.description ?? '') : ''));
+
+  /** Says what is missing, if anything is. */
+  isComplete(): boolean {
+    this.isSent.set(true);
+    return !this.isOpen();
+  }
 
   /** With the one that is in the fields: who has chosen it means it. */
   all(): string[] {
@@ -77,7 +91,6 @@ export class RolesField {
   protected add(): void {
     this.chosen.set(this.all());
     this.role.set('');
-    this.target.set('');
     this.name.set('');
   }
 

@@ -16,6 +16,11 @@ import { RouterLink } from '@angular/router';
         <a routerLink="/targets/system" [queryParams]="{ path: '/system/backups' }">Scheduled backups: last success and error</a>
       </section>
       <section class="card">
+        <h2>All settings</h2>
+        <p>The server is configured like any target. The search finds each setting by its name.</p>
+        <a class="button" routerLink="/targets/system">Look</a>
+      </section>
+      <section class="card">
         <h2>History</h2>
         <p>How long changes are kept. What is configured now always stays.</p>
         <a class="button" routerLink="/targets/system" [queryParams]="{ path: '/system/retention' }">Look</a>

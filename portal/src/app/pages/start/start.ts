@@ -10,7 +10,6 @@ import { Session } from '../../api/session';
 import { Target, Targets } from '../../api/targets';
 import { Transaction, Transactions } from '../../api/transactions';
 import { openCount, verdict } from '../../model/alarms';
-import { plural } from '../../model/names';
 import { nameOf } from '../../model/objects';
 import { Ago } from '../../ui/ago';
 import { Empty } from '../../ui/empty';
@@ -78,7 +77,7 @@ export class StartPage {
   });
   protected readonly kinds = computed(() => {
     const names = this.names.hasValue() ? this.names.value() : undefined;
-    const kinds = Map.groupBy(this.shown()?.entries ?? [], target => names?.get(modelOf(target)) ?? plural(target.model));
+    const kinds = Map.groupBy(this.shown()?.entries ?? [], target => names?.get(modelOf(target)) ?? `Targets of ${target.model}`);
     return [...kinds].map(([name, targets]) => ({ name, targets }));
   });
 

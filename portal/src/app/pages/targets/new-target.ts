@@ -1,4 +1,4 @@
-import { Component, effect, inject, input, resource, signal } from '@angular/core';
+import { Component, computed, effect, inject, input, resource, signal } from '@angular/core';
 import { form, FormField, FormRoot, pattern, required } from '@angular/forms/signals';
 import { Router, RouterLink } from '@angular/router';
 import { Operation } from '../../api/change-sets';
@@ -6,10 +6,17 @@ import { Configurations } from '../../api/configurations';
 import { Models } from '../../api/models';
 import { SYSTEM, TARGET_NAME, Targets } from '../../api/targets';
 import { Basket } from '../../api/basket';
+import { Session } from '../../api/session';
+import { Trials } from '../../api/trials';
+import { ConnectionTest } from '../../form/connection-test';
+import { Hinted } from '../../form/hinted';
 import { formatPath } from '../../model/path';
 import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Attempt } from '../../ui/attempt';
 import { ProblemNote } from '../../ui/problem-note';
+import { Schemas } from '../../api/schemas';
+import { SetupChoices } from '../../guide/setup-choices';
+import { Setups } from '../../guide/setups';
 
 interface Answers {
   name: string;
@@ -23,13 +30,14 @@ interface Answers {
   address: string;
   port: string;
   tls: boolean;
+  credentials: string;
   exclusive: boolean;
 }
 
 /** A new target: its name, its model, and how to reach its backend. Everything else is set on its own pages. */
 @Component({
   selector: 'tt-new-target',
-  imports: [AddElsewhere, FormField, FormRoot, ProblemNote, RouterLink],
+  imports: [AddElsewhere, ConnectionTest, FormField, FormRoot, ProblemNote, RouterLink, SetupChoices],
   templateUrl: './new-target.html',
   styleUrl: './new-target.scss',
 })
@@ -39,6 +47,17 @@ export class NewTarget {
   private readonly api = inject(Models);
   private readonly targets = inject(Targets);
   private readonly configurations = inject(Configurations);
+  private readonly schemas = inject(Schemas);
+  private readonly known = inject(Setups);
+  private readonly trials = inject(Trials);
+  private readonly hinted = inject(Hinted);
+  protected readonly session = inject(Session);
+  protected readonly stored = resource({
+    loader: () => this.hinted.values({ pick: 'credentials' }, { target: SYSTEM, leaf: [], typed: [] }, '').catch(() => []),
+  });
+  protected readonly setups = resource({ loader: ({ abortSignal }) => this.known.all(abortSignal).catch(() => []) });
+  /** The adapter that the hints of the chosen model name. */
+  protected readonly offered = signal('');
   protected readonly attempt = new Attempt();
   protected readonly models = resource({
     loader: async ({ abortSignal }) => (await this.api.list(abortSignal)).filter(model => model.name !== SYSTEM).reverse(),
@@ -46,7 +65,8 @@ export class NewTarget {
   protected readonly adapters = resource({ loader: ({ abortSignal }) => this.targets.adapters(abortSignal) });
   /** The target that this one is a copy of. */
   readonly from = input('');
-  private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, exclusive: false });
+  private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, credentials: '', exclusive: false });
+  protected readonly about = computed(() => JSON.stringify(this.value()));
   protected readonly target = form(
     this.value,
     path => {
@@ -64,6 +84,16 @@ export class NewTarget {
     });
   }
 
+  /** It is chosen, unless somebody has said something about the backend already. */
+  protected async offerAdapter(chosen: string): Promise<void> {
+    const [model, version] = chosen.split(' ');
+    const root = chosen ? await this.schemas.get({ model, version }, '/').catch(() => undefined) : undefined;
+    if (chosen !== this.value().model) return;
+    this.offered.set(root?.['x-hint']?.adapter ?? '');
+    const { address, hosts } = this.value();
+    if (!address && !hosts && !this.target.adapter().dirty()) this.value.update(value => ({ ...value, adapter: this.offered() }));
+  }
+
   private async takeModel(from: string): Promise<void> {
     await this.attempt.run(async () => {
       const { model, version } = await this.targets.get(from);
@@ -71,15 +101,11 @@ export class NewTarget {
     });
   }
 
-  private async add({ name, model, description, adapter, hosts, address, port, tls, exclusive }: Answers): Promise<void> {
-    const [kind, version] = model.split(' ');
-    const path = formatPath([...['system', 'targets'].map(step => ({ name: step, keys: {} })), { name: 'target', keys: { name } }]);
+  protected readonly test = () => this.trials.connection(this.value().name, { protocol: 'gnmi' }, [creating(this.value())]);
+
+  private async add(answers: Answers): Promise<void> {
     await this.attempt.run(async () => {
-      const connection = { address, port: Number(port), tls, exclusive };
-      const host = hosts.split(/[\s,]+/).filter(Boolean);
-      const backend = adapter ? { connection: { adapter }, ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
-      const value = { model: kind, version, ...(description ? { description } : {}), ...backend };
-      await this.basket.add([{ operation: 'create', target: SYSTEM, path, value }, ...(await this.copied(name))]);
+      await this.basket.add([creating(answers), ...(await this.copied(answers.name))]);
       await this.router.navigate(['/changes']);
     });
   }
@@ -90,4 +116,13 @@ export class NewTarget {
     const value = await this.configurations.get(this.from(), [], { defaults: false, content: 'config', ...this.basket.view() });
     return [{ operation: 'replace', target, path: '/', value }];
   }
+}
+
+function creating({ name, model, description, adapter, hosts, address, port, tls, credentials, exclusive }: Answers): Operation {
+  const [kind, version] = model.split(' ');
+  const path = formatPath([...['system', 'targets'].map(step => ({ name: step, keys: {} })), { name: 'target', keys: { name } }]);
+  const connection = { address, port: Number(port), tls, exclusive, ...(tls && credentials ? { credentials } : {}) };
+  const host = hosts.split(/[\s,]+/).filter(Boolean);
+  const backend = adapter ? { connection: { adapter }, ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
+  return { operation: 'create', target: SYSTEM, path, value: { model: kind, version, ...(description ? { description } : {}), ...backend } };
 }

@@ -15,11 +15,12 @@ import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { WorkflowStatus } from './status';
 import { standing } from './words';
+import { AddSetting } from '../../ui/add-setting';
 
 /** What can be started, what runs, and what could be added. */
 @Component({
   selector: 'tt-workflows',
-  imports: [Ago, Empty, Icon, ProblemNote, RouterLink, WorkflowStatus],
+  imports: [AddSetting, Ago, Empty, Icon, ProblemNote, RouterLink, WorkflowStatus],
   templateUrl: './workflows.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }

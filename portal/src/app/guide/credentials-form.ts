@@ -7,7 +7,12 @@ export interface Draft {
   files: { name: string; text: string }[];
 }
 
-const ONE_LINE = ['password', 'token', 'webhook-secret'];
+/** As the store has them. */
+export function entryOfCredentials({ description, files }: Draft): Record<string, unknown> {
+  return { ...(description ? { description } : {}), files: Object.fromEntries(files.map(file => [file.name, file.text])) };
+}
+
+const ONE_LINE = ['password', 'token', 'secret', 'webhook-secret'];
 const BYTES_MAX = 1 << 20;
 
 /** All files of one set of credentials, typed or chosen. */
@@ -43,6 +48,9 @@ const BYTES_MAX = 1 << 20;
 })
 export class CredentialsForm {
   readonly first = input.required<Draft>();
+  /** Whether they cannot replace others. */
+  readonly isNew = input(false);
+  readonly action = input('Review');
   readonly isBusy = input(false);
   readonly done = output<Draft>();
   readonly cancelled = output();
@@ -53,7 +61,7 @@ export class CredentialsForm {
   protected readonly fields = form(
     this.draft,
     path => {
-      readonly(path.name, () => !!this.first().name);
+      readonly(path.name, () => !!this.first().name && !this.isNew());
       required(path.name, { message: 'Give them a name.' });
       pattern(path.name, /^\w[\w.-]{0,62}$/, { message: 'A name has letters, digits, _, - and dots, and no dot first.' });
       applyEach(path.files, file => {

@@ -1,0 +1,31 @@
+import { Component, computed, inject, input } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { formatPath, Path } from '../model/path';
+import { Schema } from '../model/schema';
+import { MODEL_PAGES } from './model-pages';
+
+/** The way to the page that imports files into a list; nothing where the model has none. */
+@Component({
+  selector: 'tt-import-link',
+  imports: [RouterLink],
+  template: `
+    @for (importer of importers(); track importer.name) {
+      <a class="button" [routerLink]="['/targets', target(), ...importer.route]" [queryParams]="query()">{{ importer.name }}</a>
+    }
+  `,
+  styles: ':host { display: contents; }',
+})
+export class ImportLink {
+  private readonly all = inject(MODEL_PAGES).flatMap(pages => pages.importers ?? []);
+  readonly target = input.required<string>();
+  readonly path = input.required<Path>();
+  readonly list = input.required<Schema>();
+
+  protected readonly query = computed(() => ({ path: formatPath(this.path()) }));
+  protected readonly importers = computed(() => {
+    const at = this.path()
+      .map(step => `/${step.name}`)
+      .join('');
+    return this.all.filter(importer => importer.at === at && importer.needs in (this.list().items?.properties ?? {}));
+  });
+}
