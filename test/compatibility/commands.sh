@@ -16,7 +16,7 @@ describe() {
     for option in $(grep -iE '^(usage:|\s+(-|\[-))' <<< "$help" | sed -E 's/(\S)  +.*/\1/' | grep -oE '(^|[ [|(])--?[a-z][a-z0-9-]*' | tr -d ' [|('); do
         echo "command $* $option"
     done
-    sed -n '/^Commands:/,/^$/s/^  \([a-z][a-z-]*\).*/\1/p' <<< "$help" | while read -r subcommand; do
+    sed -n -E '/^Commands:/,/^$/s/^  ([a-z][a-z-]*(, [a-z][a-z-]*)*).*/\1/p' <<< "$help" | tr -s ', ' '\n' | while read -r subcommand; do
         describe "$@" "$subcommand"
     done
 }
@@ -25,11 +25,12 @@ describe() {
     # The help lists commands at the start of a line, with commas between them.
     for command in $("$launcher" --help | sed -n -E 's/^  ([a-z][a-z-]*(, [a-z][a-z-]*)*).*/\1/p' | tr -d , | tr ' ' '\n' | sort -u); do
         case $command in
-            build | package | install | test | bench) ;; # for those who work on the checkout
+            build | manual | package | install | test | bench) ;; # for those who work on the checkout
             *) describe "$command" ;;
         esac
     done
     describe models compare
+    describe rollout # since 0.4.0 the help lists it as rollouts
     echo 'no-such-setting = 1' > settings
     { "$launcher" up --config settings 2>&1 || true; } | sed -n 's/.*the settings are \[\(.*\)\].*/\1/p' | tr -d , | tr ' ' '\n' | sed 's/^/setting /'
 } | LC_ALL=C sort -u

@@ -90,6 +90,7 @@ check_programs() {
     chmod -R a-w "$2"
     cd "$2" # nothing may need to write into the current folder either
     [ -s docs/how-to/install.md ] || fail 'there are no docs'
+    [ -s app/manual/index.html ] || [ -z "${CI:-}" ] || fail 'there is no manual for the portal'
     expect "^trimtab $version\$" "$trimtab" --version
     expect '^  reset-password ' "$trimtab" --help
     expect --listen "$trimtab" sd-core --help

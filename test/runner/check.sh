@@ -15,7 +15,7 @@ stub() {
     chmod +x "$1"
 }
 
-for program in portal/test/{unit,browser}.sh test/{lint/run,tools/{install.sh,conformance,yang-lint},install/artifacts.sh} \
+for program in portal/test/{unit,browser}.sh test/{lint/run,tools/{install.sh,conformance,references,yang-lint},install/artifacts.sh} \
     test/{runner,install,examples,compatibility}/check.sh; do
     stub "$program"
 done

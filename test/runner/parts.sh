@@ -37,7 +37,7 @@ part faults 'kills, restarts and network faults of one server' '' $fault_tests
 part compatibility 'data and interfaces of earlier releases' '' "$(below compatibility)"
 part bench 'the workloads of the bench' '' "$(below bench)"
 part portal 'the portal in a browser, with Keycloak, and the linters' keycloak
-part install 'the demos, the packages and the example adapter'
+part install 'the manual, the demos, the packages and the example adapter'
 part clone 'the installation from a fresh clone'
 for seed in {1..10}; do
     part "cluster-$seed" "20 rounds of faults in a cluster, with the seed $seed" '' ClusterFaultsTest

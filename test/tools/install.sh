@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [mkdocs]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -36,6 +36,9 @@ LABEL_PROXY=0.16.0
 RUFF=0.14.5        # with it, the type checker:
 MYPY=1.18.2
 FLIT=3.12.0        # builds the Python client
+MKDOCS=1.6.1       # builds the manual; with it, what turns the pages into HTML:
+WITH_MKDOCS='Markdown==3.11.5 pymdown-extensions==14.0.1 Jinja2==3.1.6'
+OSMOCORE=1.7.0-3   # Debian 12's; its osmo-auc-gen judges Milenage
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -253,6 +256,22 @@ install_prometheus() {
     runs prometheus "$tools/bin/prometheus" --version && runs prometheus "$tools/bin/prometheus-alertmanager" --version
 }
 
+# The packages are only unpacked, so that no root is needed.
+install_osmo-auc-gen() {
+    need osmo-auc-gen apt-get || return 1
+    local package packages=("libosmocore-utils=$OSMOCORE" "libosmocore19=$OSMOCORE" "libosmogsm18=$OSMOCORE" libtalloc2 libsctp1 libmnl0)
+    (cd "$work" && { logged apt-get download "${packages[@]}" || { logged apt-get update && logged apt-get download "${packages[@]}"; }; }) ||
+        { cannot osmo-auc-gen "apt-get did not get it, see $log"; return 1; }
+    for package in "${packages[@]}"; do
+        dpkg-deb -x "$work/${package%=*}_"*.deb "$tools/osmocore" || return 1
+    done
+    printf '#!/bin/sh\nLD_LIBRARY_PATH="%s" exec "%s/usr/bin/osmo-auc-gen" "$@"\n' \
+        "$tools/osmocore/usr/lib/$(uname -m)-linux-gnu" "$tools/osmocore" > "$work/osmo-auc-gen"
+    chmod +x "$work/osmo-auc-gen"
+    mv -fT "$work/osmo-auc-gen" "$tools/bin/osmo-auc-gen"
+    runs osmo-auc-gen "$tools/bin/osmo-auc-gen" -3 -a MILENAGE -k 00000000000000000000000000000000 -o 00000000000000000000000000000000
+}
+
 build_prom-label-proxy() {
     GOFLAGS=-buildvcs=false GOBIN=$work CGO_ENABLED=0 \
         logged go install -trimpath -ldflags '-s -w' "github.com/prometheus-community/prom-label-proxy@v$LABEL_PROXY"
@@ -264,6 +283,13 @@ install_ruff() {
     ln -sfn ../venv/bin/ruff "$tools/bin/ruff"
     ln -sfn ../venv/bin/mypy "$tools/bin/mypy"
     runs ruff "$tools/bin/ruff" --version
+}
+
+install_mkdocs() {
+    # shellcheck disable=SC2086 # a list
+    pip_install mkdocs "mkdocs==$MKDOCS" $WITH_MKDOCS || return 1
+    ln -sfn ../venv/bin/mkdocs "$tools/bin/mkdocs"
+    runs mkdocs "$tools/bin/mkdocs" --version
 }
 
 # Installs the Debian package $2, or $1, if there is no program $1 and this user can.
@@ -347,7 +373,9 @@ version_of() {
         shellcheck) echo $SHELLCHECK ;;
         prom-label-proxy) echo $LABEL_PROXY ;;
         ruff) echo $RUFF ;;
+        mkdocs) echo $MKDOCS ;;
         helm) echo $HELM ;;
+        osmo-auc-gen) echo $OSMOCORE ;;
         yanglint | chromium | prometheus | umoci) echo distribution ;;
     esac
 }
@@ -369,11 +397,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | mkdocs) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen mkdocs"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen mkdocs gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

@@ -88,6 +88,9 @@ public final class BenchMain {
         if (isAsked(names, "alarm.")) {
             new AlarmBench(folder).run(name -> isAsked(names, name), show);
         }
+        if (isAsked(names, "sim.")) {
+            new SimBench(folder).run(show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

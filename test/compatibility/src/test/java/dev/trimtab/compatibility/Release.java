@@ -14,9 +14,13 @@ import java.util.zip.ZipInputStream;
 
 /** A release of which {@code record.sh} has recorded data and interfaces. */
 enum Release {
+    /** 0.1.0. */
     FORMAT_1("4dc930ed"),
+    /** 0.2.0. */
     FORMAT_2("e4900efb"),
+    /** Shortly before 0.3.0, which is the commit 9e520822. */
     FORMAT_3("9d522697"),
+    /** On the way to 0.4.0. */
     FORMAT_4("5da8ead9");
 
     static final Path HOME = Path.of(System.getProperty("trimtab.home"));

@@ -319,10 +319,12 @@ class GreedyUsersTest {
     @Order(4)
     void callsThatNeverSendAnything() {
         Channel channel = channel(reader);
+        // The server takes calls up in any order, so the last one may be among those that it admits.
         var calls =
-                Stream.generate(() -> subscribe(channel, List.of())).limit(4000).toList();
+                Stream.generate(() -> subscribe(channel, List.of())).limit(4000).toArray(CompletableFuture<?>[]::new);
 
-        assertThat(calls.getLast().join().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+        assertThat(((Status) CompletableFuture.anyOf(calls).join()).getCode())
+                .isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertOthersAreServed();
     }
 
