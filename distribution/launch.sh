@@ -5,6 +5,7 @@
 #   java          the program java
 #   launcher      the start script itself
 #   distribution  the folder of this file
+#   manual        the folder of the manual as a site, which may be missing
 #   cli_jar, server_jar, demo_jar, sd_core_jar, model_tools_jar
 #                 each with its libraries in the folder lib beside it
 
@@ -43,6 +44,7 @@ choose() {
             program=$server_jar
             # Everybody waits for a collection of garbage. A server without memory ends, so that whoever watches it starts it again.
             options+=("@$distribution/server.options" -XX:MaxGCPauseMillis=20 -XX:+ExitOnOutOfMemoryError)
+            options+=("-Dtrimtab.manual=$manual")
             # A node of a cluster that restarts in Kubernetes keeps its name and gets another address.
             options+=(-Dnetworkaddress.cache.ttl=5 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1)
             ;;
@@ -62,7 +64,7 @@ choose() {
             program=$sd_core_jar
             options+=(--enable-native-access=ALL-UNNAMED)
             ;;
-        'models compare')
+        'models compare' | 'model compare')
             program=$model_tools_jar
             options+=(--enable-native-access=ALL-UNNAMED)
             ;;

@@ -3,6 +3,7 @@
 java=$root/runtime/bin/java
 launcher=$root/bin/trimtab
 distribution=$root/app
+manual=$root/app/manual
 cli_jar=$root/app/trimtab-cli.jar
 server_jar=$root/app/trimtab-server.jar
 demo_jar=$root/app/trimtab-demo.jar

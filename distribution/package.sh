@@ -52,10 +52,12 @@ stage() {
         stage_programs "$staged"
         printf '%s\n' "$JAVA_HOME" >"$mark"
     fi
-    rm -rf "$staged"/{docs,yang,deploy,workflow}
+    rm -rf "$staged"/{docs,yang,deploy,workflow,app/manual}
     mkdir "$staged/workflow"
     cp -R "$home"/{README.md,CHANGELOG.md,LICENSE,docs,yang,deploy} "$staged"
     cp -R "$home/workflow/library" "$staged/workflow"
+    "$home/distribution/manual/build.sh" "$staged/app/manual" ||
+        printf 'trimtab: the portal will have no link to the manual; its pages are in docs/\n' >&2
     chmod -R u+w,go-w,a+rX "$staged"
 }
 

@@ -111,7 +111,7 @@ credentials: []
 # A volume with models and adapters, such as {configMap: {name: plugins}}. All nodes need the same files.
 plugins: {}
 
-# Further settings of the server, such as rest-url. See docs/how-to/run-a-server.md.
+# Further settings of the server, such as rest-url. See docs/reference/settings.md.
 settings: {}
 
 javaOptions: -XX:MaxRAMPercentage=65

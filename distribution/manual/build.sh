@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# Builds the manual as a site in the folder $1. A broken link, or a page that the navigation lacks, fails it and leaves no site.
+set -euo pipefail
+home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
+site=$(realpath -m "$1")
+"$home/test/tools/install.sh" --require mkdocs
+rm -rf "$site.new"
+mkdir -p "${site%/*}"
+if ! PYTHONDONTWRITEBYTECODE=1 "${TRIMTAB_TOOLS:-$home/.tools}/bin/mkdocs" build --strict --config-file "$home/mkdocs.yml" \
+    --site-dir "$site.new" 2>&1 | { grep -v '^INFO' >&2 || true; }; then
+    rm -rf "$site.new"
+    exit 1
+fi
+rm -rf "$site"
+mv "$site.new" "$site"
