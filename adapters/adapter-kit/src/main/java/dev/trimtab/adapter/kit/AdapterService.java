@@ -196,7 +196,9 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
             observer.onNext(answer);
             observer.onCompleted();
         } catch (BackendException e) {
-            log.atWarn().addKeyValue("reason", e.reason()).log("backend did not accept");
+            if (!(e instanceof BackendUnavailableException unavailable && unavailable.isUnfinished())) {
+                log.atWarn().addKeyValue("reason", e.reason()).log("backend did not accept");
+            }
             observer.onError(Statuses.of(e));
         } catch (RuntimeException e) {
             observer.onError(Statuses.of(e));

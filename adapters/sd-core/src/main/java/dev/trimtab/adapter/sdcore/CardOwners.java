@@ -25,7 +25,7 @@ final class CardOwners {
     }
 
     private static void ofKeys(Combination all, URI core, List<WantedObject> keys) {
-        Set<String> theirs = all.ofOtherTargets(Kinds.DEVICE_GROUP, core).stream()
+        Set<String> theirs = all.sentByOtherTargets(Kinds.DEVICE_GROUP, core).stream()
                 .flatMap(group -> Bodies.imsis(group).stream())
                 .collect(Collectors.toSet());
         keys.stream()

@@ -11,6 +11,7 @@ import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.objects.BulkWriter;
 import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
@@ -80,6 +81,11 @@ final class SdCoreClient implements SystemClient {
     @Override
     public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
         new CoreCheck(objects, endpoint, puts, deletes).run();
+    }
+
+    @Override
+    public void checkOtherTargets(Combination puts) {
+        CardOwners.settle(puts);
     }
 
     @Override

@@ -81,6 +81,30 @@ class SimKeysAtTheCoreTest extends KeysFixture {
         assertAttaches();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"abel", "other"}) // the core is checked for the targets in the order of their names
+    void ofKeysAndGroupThatWaitForTheCoreOnlyOneArrives(String name) {
+        card.remove(SimCards.KEYS);
+        Works other = new Works(name).addSite("yard", 2, core);
+        other.at("")
+                .withArrayProperty("sim-card")
+                .addObject()
+                .put("sim-id", "x")
+                .put("imsi", IMSI)
+                .set(SimCards.KEYS, keys);
+        core.stop();
+        assertThatThrownBy(this::apply).isInstanceOf(BackendUnavailableException.class);
+        assertThatThrownBy(() -> backend.apply(other.id, other.configuration()))
+                .isInstanceOf(BackendUnavailableException.class);
+
+        core.resume();
+        watch();
+
+        await().until(() -> statuses.stream().anyMatch(status -> status.contains("so only that target may"))
+                || attach() instanceof Attachment.Session);
+        assertThat(attach()).isNotInstanceOf(Attachment.Session.class);
+    }
+
     @Test
     void anotherAmfIsListed() throws BackendException {
         keys.put("amf", "8000");

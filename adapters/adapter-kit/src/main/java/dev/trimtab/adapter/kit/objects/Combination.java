@@ -43,6 +43,10 @@ public final class Combination {
             return Map.of();
         }
 
+        default List<JsonNode> sentByOthers(ObjectKind kind, URI endpoint) {
+            return List.of();
+        }
+
         default boolean isOfOthers(ObjectKey key) {
             return false;
         }
@@ -97,6 +101,11 @@ public final class Combination {
     /** The same, by name. */
     public Map<String, JsonNode> ofOtherTargetsByName(ObjectKind kind, URI endpoint) {
         return held.ofOthers(kind, endpoint);
+    }
+
+    /** As {@link #ofOtherTargets}, and also what the endpoint has accepted of their unfinished changes. */
+    public List<JsonNode> sentByOtherTargets(ObjectKind kind, URI endpoint) {
+        return held.sentByOthers(kind, endpoint);
     }
 
     /** Whether another target has an object, or has begun to send it. */

@@ -77,6 +77,7 @@ final class Driver {
         Set<String> refused = new TreeSet<>();
         var plan = new Plan(refusals.due(whole.puts(), refused), whole.returned(), whole.deletes());
         if (!plan.isEmpty()) {
+            checkOtherTargets(target, plan.puts());
             client.check(endpoint, plan.puts(), plan.deletes());
             portions.put(target, endpoint, plan, goal);
         }
@@ -100,6 +101,16 @@ final class Driver {
         }
         overwritten.forEach(object -> ledger.noteReturned(object.key()));
         return !plan.isEmpty();
+    }
+
+    private void checkOtherTargets(TargetId target, List<WantedObject> puts) throws BackendRefusedException {
+        Map<URI, SystemContent> checked = new HashMap<>(Map.of(system, new SystemContent(puts, _ -> false, List.of())));
+        client.checkOtherTargets(new Combination(checked, ledgers.heldFor(target)));
+        BackendRefusedException refusal =
+                checked.getOrDefault(system, SystemContent.NOTHING).refusal();
+        if (refusal != null) {
+            throw refusal;
+        }
     }
 
     /** One plan on its way to an endpoint. */

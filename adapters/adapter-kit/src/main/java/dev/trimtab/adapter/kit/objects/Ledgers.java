@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -156,6 +157,17 @@ final class Ledgers {
             }
 
             @Override
+            public List<JsonNode> sentByOthers(ObjectKind kind, URI endpoint) {
+                return owners(kind, endpoint)
+                        .filter(owner -> !owner.getValue().equals(target))
+                        .flatMap(owner -> Stream.of(
+                                of(owner.getValue()).settledBody(owner.getKey()),
+                                of(owner.getValue()).accepted(owner.getKey())))
+                        .flatMap(Optional::stream)
+                        .toList();
+            }
+
+            @Override
             public boolean isOfOthers(ObjectKey key) {
                 TargetId owner = owners.get(key);
                 return owner != null && !owner.equals(target) && of(owner).knows(key);
@@ -166,14 +178,18 @@ final class Ledgers {
     /** What an endpoint has accepted of one kind from some targets, by name. */
     Map<String, JsonNode> settled(ObjectKind kind, URI endpoint, Predicate<TargetId> targets) {
         Map<String, JsonNode> bodies = new TreeMap<>();
-        owners.tailMap(new ObjectKey(kind, endpoint, ""), true).entrySet().stream()
-                .takeWhile(owner -> owner.getKey().kind().equals(kind)
-                        && owner.getKey().endpoint().equals(endpoint))
+        owners(kind, endpoint)
                 .filter(owner -> targets.test(owner.getValue()))
                 .forEach(owner -> of(owner.getValue())
                         .settledBody(owner.getKey())
                         .ifPresent(body -> bodies.put(owner.getKey().name(), body)));
         return bodies;
+    }
+
+    private Stream<Map.Entry<ObjectKey, TargetId>> owners(ObjectKind kind, URI endpoint) {
+        return owners.tailMap(new ObjectKey(kind, endpoint, ""), true).entrySet().stream()
+                .takeWhile(owner -> owner.getKey().kind().equals(kind)
+                        && owner.getKey().endpoint().equals(endpoint));
     }
 
     private void refuseOwned(ObjectKey key, TargetId owner) throws BackendException {

@@ -153,6 +153,14 @@ public interface SystemClient extends AutoCloseable {
     default void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {}
 
     /**
+     * Repeats those refusals of {@link Translation#combine} that protect other targets, which may have written since the translation.
+     * Called together with {@link #check}.
+     *
+     * @param puts has only the objects that are about to be written, and no configuration; only its refusals count
+     */
+    default void checkOtherTargets(Combination puts) {}
+
+    /**
      * Begins the writes of one change at an endpoint. Not called if there is nothing to write.
      *
      * @param transaction empty for a repair, and if the server does not say
