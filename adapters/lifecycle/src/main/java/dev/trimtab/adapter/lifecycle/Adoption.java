@@ -39,13 +39,14 @@ final class Adoption {
         boolean dropsUnasked = !dropped.isEmpty()
                 && !(isLabelled && HelmSecrets.label(lastSecret, REPLACE_VALUES).equals("true"));
         boolean downgradesUnasked = isDowngrade() && !deployment.allowsDowngrade();
-        Optional<String> other = owner.otherTarget(lastSecret);
-        boolean isHandedOver = isLabelled || (deployment.adopts(wanted.id()) && other.isEmpty());
+        boolean isOfOtherTarget = owner.isOfOtherTarget(lastSecret);
+        boolean isHandedOver = isLabelled || (deployment.adopts(wanted.id()) && !isOfOtherTarget);
         if (isHandedOver && !isOtherChart() && !downgradesUnasked && !dropsUnasked) {
             return Optional.empty();
         }
-        String whose = other.map(target -> "the target '" + target + "' has installed this release")
-                .orElse(isLabelled ? "this release is not in the ledger" : "somebody else has installed this release");
+        String whose = isLabelled
+                ? "this release is not in the ledger"
+                : (isOfOtherTarget ? "another target" : "somebody else") + " has installed this release";
         if (isOtherChart()) {
             return Optional.of(whose + ": " + running.chart() + " " + running.version() + " runs, not the chart "
                     + wanted.chart().name() + ". Give one of the two another name or namespace");
@@ -59,7 +60,7 @@ final class Adoption {
                     + (dropsUnasked ? "," + REPLACE_VALUES + "=true" : ""));
         }
         return Optional.of(whose + ": " + summary()
-                + (other.isPresent() ? "" : " To keep what runs, run 'trimtab import " + owner.target() + "'.")
+                + (isOfOtherTarget ? "" : " To keep what runs, run 'trimtab import " + owner.target() + "'.")
                 + " To hand it over" + (dropped.isEmpty() ? "" : " and lose those values") + ", "
                 + String.join(", and ", steps));
     }

@@ -35,10 +35,11 @@ record Owner(TargetId target, String cluster) {
                 .allMatch(label -> labels.path(label.getKey()).asText().equals(label.getValue()));
     }
 
-    /** The target whose labels an object has, if that is another one. */
-    Optional<String> otherTarget(JsonNode object) {
+    /** Whether an object has the labels of another target. This target's users may not learn its name. */
+    boolean isOfOtherTarget(JsonNode object) {
         return Optional.ofNullable(object.at("/metadata/labels").path(TARGET).textValue())
-                .filter(other -> !other.equals(label(target)));
+                .filter(other -> !other.equals(label(target)))
+                .isPresent();
     }
 
     /** A target's name may end with a dot or a dash; the value of a label may not. */

@@ -57,13 +57,8 @@ final class ReleaseImport {
         Map<String, HelmRevision> running = new HashMap<>();
         for (Map.Entry<String, HelmSecrets> found :
                 new RunningReleases(shared).of(cluster, plan).entrySet()) {
-            Optional<String> other =
-                    shared.owner(cluster).otherTarget(found.getValue().all().getLast());
-            if (other.isPresent()) {
-                leaveOut(
-                        cluster,
-                        "other-target",
-                        ReleaseSpec.title(found.getKey()) + " belongs to the target '" + other.get() + "'");
+            if (shared.owner(cluster).isOfOtherTarget(found.getValue().all().getLast())) {
+                leaveOut(cluster, "other-target", ReleaseSpec.title(found.getKey()) + " belongs to another target");
             } else {
                 running.put(found.getKey(), found.getValue().inEffect());
             }
