@@ -68,7 +68,9 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
     }
 
     void checkBounds(Command command) {
-        checkCount(command.operations().size());
+        if (!command.isUndo()) { // one operation can add many entries, and their undo deletes each
+            checkCount(command.operations().size());
+        }
         if (command.comment().length() > COMMENT_MAX || command.idempotencyKey().length() > KEY_MAX) {
             throw new Failure.Malformed(
                             Path.ROOT,

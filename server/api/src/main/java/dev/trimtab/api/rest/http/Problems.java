@@ -128,7 +128,7 @@ public final class Problems {
             case 405 -> Problem.of(405, "method-not-allowed", "The resource does not know this method", detail);
             case 406 -> Problem.of(406, "not-acceptable", "No representation that is accepted", detail);
             case 412 -> Problem.of(412, "precondition-failed", "The condition does not hold", detail);
-            case 413 -> Problem.of(413, "too-large", "The body is too large", "the body has more bytes than allowed");
+            case 413 -> Problem.of(413, "too-large", "The body is too large", detail);
             case 414 -> Problem.of(414, "too-large", "The URL is too long", detail);
             case 415 -> Problem.of(415, "unsupported-media-type", "The media type is not known", detail);
             case 431 -> Problem.of(431, "too-large", "The header is too large", detail);

@@ -54,7 +54,8 @@ final class KeyErasure {
 
     private static final List<String> REMAINS = List.of(
             "Backups that were taken before still have the keys, and a restore of one brings them back. Take a new backup, and delete the earlier ones.",
-            "If the target is in Git, earlier commits have the keys, sealed. Whoever has the repository and the sealing key can read them.",
+            "If the target is in Git, earlier commits have the keys, sealed. Whoever has the repository and the sealing key can read them, and a git revert brings them back.",
+            "A core keeps keys that Trimtab does not know as its own: those that it had before the import, or got after a backup that was since restored. Delete such subscribers at the core.",
             "The Raft log of each node has them, encrypted, until it is compacted. It is in no backup, and no request reads it.");
 
     private final Platform services;

@@ -134,6 +134,10 @@ final class SimImportResource {
     }
 
     private static byte[] body(Context ctx) {
+        if (ctx.isMultipart()) {
+            throw ProblemException.ofStatus(
+                    415, "the body is the file itself, not a form; with curl, use --data-binary @FILE");
+        }
         try {
             byte[] bytes = ctx.req().getContentLengthLong() > SimFile.BYTES_MAX
                     ? null

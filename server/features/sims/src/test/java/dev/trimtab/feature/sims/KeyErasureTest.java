@@ -58,7 +58,7 @@ final class KeyErasureTest extends SimsFixture {
 
         assertThat(preview.path("erased").asBoolean()).isFalse();
         assertThat(answer.path("transactions").asInt()).isEqualTo(4);
-        assertThat(answer.path("remains").toString()).contains("Git", "Backups");
+        assertThat(answer.path("remains").toString()).contains("git revert", "Backups", "at the core");
         assertThat(stored() + configuration()).doesNotContain(K1, later, "4917612345");
         assertThat(stored()).contains(K2, OPC);
         assertThat(rest.get("/api/v1/targets/acme/diff?from=1&to=6").text())

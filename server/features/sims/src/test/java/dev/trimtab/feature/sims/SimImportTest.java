@@ -8,6 +8,8 @@ import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class SimImportTest extends SimsFixture {
@@ -36,6 +38,27 @@ final class SimImportTest extends SimsFixture {
         assertThat(ok(rest.get(SITE + "/device/" + FIRST + "/sim-card")).asText())
                 .isEqualTo(FIRST);
         assertThat(ok(rest.get(SITE + "/device-group/cameras/device"))).hasSize(2);
+    }
+
+    @Test
+    void importOfMoreEntriesThanARequestHasOperationsCanBeUndone() {
+        String before = configuration();
+        String file = IntStream.range(0, 3400)
+                .mapToObj("00101%010d"::formatted)
+                .collect(Collectors.joining("\n", "IMSI\n", ""));
+        long index = ok(load("&group=cameras", file)).path("transaction").asLong();
+
+        ok(rest.post("/api/v1/transactions/" + index + "/rollback", ""));
+
+        assertThat(configuration()).isEqualTo(before);
+    }
+
+    @Test
+    void formIsRefusedWithTheWayToSendAFile() {
+        Answer answer = load("", FILE, "Content-Type", "multipart/form-data; boundary=x");
+
+        assertThat(answer.status()).isEqualTo(415);
+        assertThat(answer.text()).contains("--data-binary");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.sims.file;
 
 import dev.trimtab.engine.failure.FailureException;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ final class Header {
     static final int COLUMNS_MAX = 500;
 
     private static final Pattern ENCRYPTED = Pattern.compile("(e|enc|encrypted)(k|ki|opc?)|(k|ki|opc?)(enc|encrypted)");
+
+    /** What a spreadsheet writes for a formula that has failed, in any language: #REF!, #NAME?, #N/A, #NV. */
+    private static final Pattern FORMULA_ERROR = Pattern.compile("#([\\p{Lu}/0]+[!?]|N/?[ADV])");
 
     private final SimFile file;
     private final Map<Field, Integer> columns = new EnumMap<>(Field.class);
@@ -62,6 +66,11 @@ final class Header {
                 + " header, batches with a line var_Out, srsRAN's user_db.csv, and subscribers of Open5GS as JSON");
     }
 
+    /** Where each stored field stands, from 0. */
+    Map<Field, Integer> columns() {
+        return Collections.unmodifiableMap(columns);
+    }
+
     int width() {
         return width;
     }
@@ -88,6 +97,7 @@ final class Header {
     /** A name may begin with #, and a column that is not stored may hold anything. */
     private boolean isComment(String first) {
         return first.stripLeading().startsWith("#")
+                && !FORMULA_ERROR.matcher(first.strip()).matches()
                 && Stream.of(Field.IMSI, Field.ICCID, Field.ID, Field.K)
                         .anyMatch(field -> Objects.equals(columns.get(field), 0));
     }

@@ -19,10 +19,13 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.Sheet;
+import org.dhatim.fastexcel.reader.SheetVisibility;
 
-/** The first sheet of a workbook, as a table with a header. */
+/** The first visible sheet of a workbook, as a table with a header. */
 final class XlsxFile {
 
     private static final long UNPACKED_BYTES_MAX = 256L << 20;
@@ -40,9 +43,9 @@ final class XlsxFile {
         try {
             requireSmall(bytes);
             try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(bytes));
-                    Stream<Row> rows = workbook.getFirstSheet().openStream()) {
+                    Stream<Row> rows = firstVisible(workbook).openStream()) {
                 if (workbook.getSheets().count() > 1) {
-                    file.note("Only the first sheet is read.");
+                    file.note("Only the first visible sheet is read.");
                 }
                 read(rows.iterator(), file);
             }
@@ -51,6 +54,13 @@ final class XlsxFile {
         } catch (IOException | RuntimeException _) { // the library's words may quote a cell
             throw Faults.unreadable("this is a damaged XLSX file, or an archive; unpack an archive first");
         }
+    }
+
+    private static Sheet firstVisible(ReadableWorkbook workbook) {
+        return workbook.getSheets()
+                .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
+                .findFirst()
+                .orElseThrow(() -> Faults.unreadable("the workbook has no visible sheet"));
     }
 
     /** The library keeps the shared strings in memory. */
@@ -78,13 +88,38 @@ final class XlsxFile {
         Row names = top.stream()
                 .filter(row -> Header.score(cells(row, 0)) > 0)
                 .max(Comparator.comparingInt(row -> Header.score(cells(row, 0))))
-                .orElseThrow(Header::missing);
+                .orElseThrow(() -> Faults.unreadable("none of the first " + Header.LINES_MAX
+                        + " rows of the first visible sheet names a column IMSI or ICCID; no other sheet is read"));
         var header = new Header(cells(names, 0), names.getRowNum(), file);
         if (top.indexOf(names) > 0) {
             file.note("What stands above the header in line " + names.getRowNum() + " is not read.");
         }
         Iterators.concat(top.listIterator(top.indexOf(names) + 1), rows)
-                .forEachRemaining(row -> header.row(row.getRowNum(), cells(row, header.width())));
+                .forEachRemaining(row -> read(row, header, file));
+    }
+
+    private static void read(Row row, Header header, SimFile file) {
+        if (row.isHidden()) {
+            file.note("Hidden rows are read too.");
+        }
+        for (var column : header.columns().entrySet()) {
+            if (row.getOptionalCell(column.getValue())
+                    .filter(XlsxFile::lacksResult)
+                    .isPresent()) {
+                file.faults()
+                        .add(
+                                row.getRowNum(),
+                                column.getKey().title()
+                                        + " is a formula without a result; correct and save it in a spreadsheet program");
+                return;
+            }
+        }
+        header.row(row.getRowNum(), cells(row, header.width()));
+    }
+
+    /** Libraries write formulas without computing them. */
+    private static boolean lacksResult(Cell cell) {
+        return cell.getType() == CellType.ERROR || (cell.getFormula() != null && cell.getValue() == null);
     }
 
     private static List<String> cells(Row row, int atLeast) {

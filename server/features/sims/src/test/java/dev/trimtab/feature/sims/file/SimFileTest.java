@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
@@ -168,6 +169,35 @@ final class SimFileTest {
         assertThat(faults(file)).singleElement().asString().startsWith("line 5: ICCID was rounded by a spreadsheet");
         assertThatThrownBy(() -> SimFile.read(Arrays.copyOf(bytes.toByteArray(), 900)))
                 .hasMessageContaining("damaged XLSX");
+    }
+
+    @Test
+    void workbookLosesNoRowInSilence() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var workbook = new Workbook(bytes, "test", "1.0")) {
+            Worksheet hidden = workbook.newWorksheet("Last order");
+            hidden.setVisibilityState(VisibilityState.HIDDEN);
+            hidden.value(0, 0, "IMSI");
+            hidden.value(1, 0, "208930100000001");
+            Worksheet sheet = workbook.newWorksheet("Cards");
+            sheet.value(0, 0, "IMSI");
+            sheet.value(1, 0, IMSI);
+            sheet.hideRow(1);
+            sheet.formula(2, 0, "A2+1");
+        }
+
+        SimFile file = SimFile.read(bytes.toByteArray());
+
+        assertThat(file.cards()).extracting(Card::values).containsExactly(Map.of(Field.IMSI, IMSI));
+        assertThat(file.notes()).contains("Hidden rows are read too.");
+        assertThat(faults(file)).singleElement().asString().startsWith("line 3: IMSI is a formula without a result");
+    }
+
+    @Test
+    void failedFormulaIsNoComment() {
+        assertThat(faults(read("IMSI,KI,OPC\n#NOTE\n#REF!,$K,$OPC\n#N/A,$K,$OPC")))
+                .extracting(fault -> fault.substring(0, 12))
+                .containsExactly("line 3: IMSI", "line 4: IMSI");
     }
 
     @Test
