@@ -42,11 +42,8 @@ class GrammarTest {
             "--output",
             "--profile",
             "--revision",
-            "--stage",
             "--tls-name",
             "--version",
-            "cluster remove MEMBER",
-            "cluster transfer-leader MEMBER",
             "login --user",
             "service-accounts add NAME",
             "service-accounts token NAME",
@@ -70,6 +67,7 @@ class GrammarTest {
                 .answer("GET /api/v1/targets/edge/data?depth=1&path=%2Fdeployment", 200, "[{\"name\": \"web\"}]")
                 .answer("GET /api/v1/workflow-instances/hello", 404, "{\"detail\": \"no such instance\"}")
                 .answer("GET /api/v1/workflows/hello", 200, "{\"title\": \"Says hello\"}")
+                .answer("GET /api/v1/cluster", 200, "{\"nodes\": [{\"name\": \"node-1\"}]}")
                 .answer("POST /api/v1/login", 200, "{\"token\": \"secret-token\"}")
                 .answer("POST /api/v1/logout", 200, "{}");
     }
@@ -137,7 +135,8 @@ class GrammarTest {
     void everyNameIsCompleted() {
         List<String> without = all().flatMap(command -> command.args().stream()
                         .filter(each -> each.arity().max() > 0 && !NO_NAMES.contains(each.paramLabel()))
-                        .filter(each -> NamedArguments.of(command, each).isEmpty())
+                        .filter(each ->
+                                NamedArguments.of(command, each).isEmpty() && each.completionCandidates() == null)
                         .map(each -> each instanceof OptionSpec option ? option.longestName() : each.paramLabel())
                         .filter(word -> !NOT_COMPLETED.contains(word))
                         .map(word -> command.qualifiedName().substring("trimtab ".length()) + " " + word))
@@ -219,6 +218,8 @@ class GrammarTest {
                 "'models show b '|2.0.0",
                 "rollout start -t edge w|web",
                 "import x --model b|b/2.0.0",
+                "cluster remove n|node-1",
+                "demo --stage ph|phone",
                 "repo|repositories",
                 "targets l|list",
             })

@@ -177,10 +177,8 @@ public final class Completion {
 
     private static List<Candidate> fixed(ArgSpec spec, String typed) {
         List<Candidate> found = new ArrayList<>();
-        if (spec.type().isEnum()) {
-            for (Object each : spec.type().getEnumConstants()) {
-                found.add(Candidate.whole(each.toString()));
-            }
+        if (spec.completionCandidates() != null) { // for an enum, its constants
+            spec.completionCandidates().forEach(each -> found.add(Candidate.whole(each)));
         }
         found.removeIf(each -> !each.word().startsWith(typed));
         return found;

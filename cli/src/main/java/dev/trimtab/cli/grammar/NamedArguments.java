@@ -20,6 +20,7 @@ public final class NamedArguments {
             of("GROUP", Names.GROUPS),
             of("ALARM", Names.ALARMS),
             of("LOOP", Names.LOOPS),
+            of("MEMBER", Names.MEMBERS),
             of("ROLLOUT", Names.ROLLOUTS),
             of("DEPLOYMENT", Names.DEPLOYMENTS),
             of("ACCOUNT", Names.SERVICE_ACCOUNTS),

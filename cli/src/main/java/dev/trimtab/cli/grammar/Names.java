@@ -25,6 +25,7 @@ public enum Names {
     GROUPS("/api/v1/users", "users/groups"),
     INSTANCES("/api/v1/workflow-instances", "instances/id"),
     LOOPS("/api/v1/loops", "loops/name"),
+    MEMBERS("/api/v1/cluster", "nodes/name"),
     MODELS("/api/v1/models", "models/name"),
     MODEL_IDS("/api/v1/models", "models/name"),
     MODEL_VERSIONS("/api/v1/models", "models/version"),

@@ -1,6 +1,7 @@
 package dev.trimtab.cli.local;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,8 @@ final class DemoCommand implements Callable<Integer> {
             names = "--stage",
             paramLabel = "NAME",
             split = ",",
-            description = "shows only these stages; the demo prints each one's name before its sentence")
+            completionCandidates = StageNames.class,
+            description = "shows only these stages: ${COMPLETION-CANDIDATES}")
     private List<String> stages = List.of();
 
     @Option(
@@ -68,5 +70,15 @@ final class DemoCommand implements Callable<Integer> {
         stages.forEach(stage -> arguments.addAll(List.of("--stage", stage)));
         Program.DEMO.run(arguments);
         return 0;
+    }
+
+    /** The demo's jar is not on the class path of the help and the completion. A test compares the two lists. */
+    static final class StageNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return List.of("network change device rights alarm loop slice filter rollout site recovery phone"
+                            .split(" ", -1))
+                    .iterator();
+        }
     }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -108,6 +109,20 @@ class TutorialsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void theShellCompletesTheStagesThatTheDemoHas() {
+        String refusal = Program.jar("test/fixtures/target/trimtab-demo.jar")
+                .run("--stage", "none")
+                .err();
+
+        assertThat(shell.run("./trimtab complete -- 'trimtab demo --stage '")
+                        .out()
+                        .lines()
+                        .map(String::strip))
+                .containsExactlyInAnyOrder(
+                        find("(?<=the stages are ).*", refusal).split(", ", -1));
     }
 
     /** Blanks may be more or fewer, and three dots stand for anything. */
