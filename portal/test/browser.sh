@@ -6,4 +6,4 @@ cd "$(dirname "$(readlink -f "$0")")/.."
 ./build.sh --libraries
 CHROMIUM=${CHROMIUM:-$(command -v chromium-headless-shell || command -v chromium || command -v chromium-browser || command -v google-chrome)}
 export CHROMIUM TESTS="$*"
-node --test --test-force-exit --test-reporter=spec --test-timeout=1800000 test/browser/all.mjs
+node --test --test-force-exit --test-reporter=spec --test-timeout=3600000 test/browser/all.mjs

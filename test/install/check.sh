@@ -84,7 +84,7 @@ check_server() {
     stop_server
 }
 
-# $1 is the program, $2 the folder of its installation.
+# $1 is the program, $2 the folder of its installation, $3... options of the demo.
 check_programs() {
     local trimtab=$1
     chmod -R a-w "$2"
@@ -97,7 +97,7 @@ check_programs() {
     expect --jar "$trimtab" plugin-host --help
     expect . "$trimtab" models compare yang/adapter/1.0.0 yang/adapter/1.0.0
     # The demo must not take the settings of a real server.
-    expect '^demo ok$' TRIMTAB_DATA="$work/user/real" "$trimtab" demo --check
+    expect '^demo ok$' TRIMTAB_DATA="$work/user/real" "$trimtab" demo --check "${@:3}"
     [ ! -e "$work/user/real" ] || fail 'the demo used TRIMTAB_DATA'
 }
 
@@ -125,7 +125,7 @@ check_install() {
     rm "$prefix/lib/trimtab/data.key"
     "$home/trimtab" install "$prefix"
     [ ! -e "$prefix/lib/trimtab/app/lib/outdated.jar" ] || fail 'a jar of the earlier installation is left'
-    check_programs "$prefix/bin/trimtab" "$prefix/lib/trimtab"
+    check_programs "$prefix/bin/trimtab" "$prefix/lib/trimtab" --stage phone # the archive has the same files, and ran all stages
     echo 'the installation works'
 }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.api.cluster.ClusterException;
+import dev.trimtab.api.cluster.NodeCommand;
 import dev.trimtab.api.cluster.status.NodeStatus;
 import dev.trimtab.fixtures.server.LocalCluster;
 import java.io.IOException;
@@ -50,7 +52,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             case KILL_ALL -> {
                 cluster.nodes().parallelStream()
                         .forEach(node -> cluster.process(node).kill());
-                cluster.nodes().parallelStream().forEach(cluster::start);
+                start(cluster.nodes());
             }
             case PAUSE_LEADER -> whileCutOff(leader, cluster.process(leader)::freeze, cluster.process(leader)::thaw);
             case ISOLATE_LEADER -> whileCutOff(leader, () -> faulty.isolate(leader), faulty::heal);
@@ -64,7 +66,11 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         cluster.process(node).kill();
         load.awaitWritesAt(faulty.others(node));
         meanwhile.run();
-        cluster.start(node);
+        start(List.of(node));
+    }
+
+    private void start(List<Integer> nodes) {
+        load.throttleWhile(() -> nodes.parallelStream().forEach(cluster::start));
     }
 
     private interface ThrowingRunnable {
@@ -95,6 +101,12 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
 
     /** A logout stays although the leader has taken its token for expired. It is no round: a workflow that began to wait meanwhile would wait for a day. */
     void putClockAhead(int leader) throws Exception {
+        faulty.addClockAgent(leader);
+        restart(leader);
+        await().atMost(SETTLED).ignoreException(ClusterException.class).until(() -> {
+            cluster.send(leader, new NodeCommand.TransferLeader("node-" + leader));
+            return cluster.awaitReady() == leader;
+        });
         try (var http = HttpClient.newHttpClient()) {
             String ended = login(leader);
             String other = login(leader);
@@ -140,13 +152,13 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
                         .filter(status -> !status.ready())
                         .isPresent());
         cluster.process(leader).kill();
-        others.parallelStream().forEach(cluster::start);
+        start(others);
         load.awaitWritesAt(others);
         int second = cluster.awaitLeader(others);
         cluster.process(second).kill();
-        cluster.start(second);
+        start(List.of(second));
         load.awaitWritesAt(others);
-        cluster.start(leader);
+        start(List.of(leader));
     }
 
     private void fillDisk(int node) throws IOException {
@@ -156,15 +168,15 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
                     .atMost(SETTLED)
                     .until(() -> !cluster.process(node).isAlive());
             load.awaitWritesAt(faulty.others(node));
-            assertThatThrownBy(() -> cluster.start(node)).hasMessageContaining("is full");
+            assertThatThrownBy(() -> start(List.of(node))).hasMessageContaining("is full");
             Files.delete(filler);
-            cluster.start(node);
+            start(List.of(node));
         }
     }
 
     private void restart(int node) {
         cluster.process(node).close();
-        cluster.start(node);
+        start(List.of(node));
         cluster.awaitReady();
     }
 }

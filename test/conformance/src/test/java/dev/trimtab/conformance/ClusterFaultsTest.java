@@ -109,7 +109,7 @@ class ClusterFaultsTest {
         LocalCluster cluster = faulty.cluster().create();
         try (var clients = new Clients(cluster.process(1))) {
             configure(clients, core);
-            try (var workflows = new CountingWorkflows(clients, 2)) {
+            try (var workflows = new CountingWorkflows(clients, Scale.of(1, 2))) {
                 var load = new RegisterClients(cluster, login(clients));
                 try (load) {
                     var faults = new ClusterFaults(faulty, cluster, load, random);

@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -49,7 +48,6 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
             Files.createDirectories(cluster.folder(from).resolve("data"));
             connect(from);
             mountDisk(from);
-            clockOptions.put(from, WrongClock.option(cluster.folder(from)));
         }
     }
 
@@ -67,6 +65,11 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
                             .toList());
         }
         Files.writeString(cluster.folder(from).resolve("hosts"), hosts);
+    }
+
+    /** From its next start the node has a {@link WrongClock}. It then starts slowly: an agent switches the AOT cache off. */
+    void addClockAgent(int node) throws IOException {
+        clockOptions.put(node, WrongClock.option(cluster.folder(node)));
     }
 
     private void mountDisk(int node) {
@@ -94,7 +97,9 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
         List<String> command = new ArrayList<>(
                 Program.jar("server/app/target/trimtab-server.jar").command());
         command.add(1, "-Djdk.net.hosts.file=" + cluster.folder(node).resolve("hosts"));
-        command.add(1, Objects.requireNonNull(clockOptions.get(node)));
+        if (clockOptions.containsKey(node)) {
+            command.add(1, clockOptions.get(node));
+        }
         if (disks.containsKey(node)) {
             command.addAll(
                     0,

@@ -10,6 +10,7 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.v1.SetOptions;
+import dev.trimtab.testing.Scale;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
@@ -50,6 +51,7 @@ final class RegisterClients implements AutoCloseable {
     private final Map<Integer, AtomicLong> acknowledged = new ConcurrentHashMap<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
     private volatile boolean isOver;
+    private volatile int pauseFactor = 1;
 
     private record Outcome(Kind kind, long transaction) {}
 
@@ -76,7 +78,7 @@ final class RegisterClients implements AutoCloseable {
             } catch (RuntimeException e) {
                 surprises.add(e.toString());
             }
-            LockSupport.parkNanos(Duration.ofMillis(ThreadLocalRandom.current().nextInt(pauseMillisMax))
+            LockSupport.parkNanos(Duration.ofMillis(ThreadLocalRandom.current().nextInt(pauseMillisMax * pauseFactor))
                     .toNanos());
         }
     }
@@ -125,7 +127,7 @@ final class RegisterClients implements AutoCloseable {
         Outcome outcome = overRest(first, value);
         for (int node = first; outcome.kind() != Kind.ACKNOWLEDGED && !isOver; outcome = overRest(node, value)) {
             node = node % cluster.nodes().size() + 1;
-            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(100L * pauseFactor).toNanos());
         }
         Kind kind = outcome.kind() == Kind.ACKNOWLEDGED ? Kind.ACKNOWLEDGED : Kind.UNKNOWN;
         history.add(new RegisterHistory.Operation(kind, value, outcome.transaction(), first, began, System.nanoTime()));
@@ -188,6 +190,16 @@ final class RegisterClients implements AutoCloseable {
                                     .getDetailsCount()
                             > 0;
             return new Outcome(isRefused ? Kind.REFUSED : Kind.UNKNOWN, 0);
+        }
+    }
+
+    /** On a slow machine the full load leaves a starting node almost no processor time. The thorough run keeps it up. */
+    void throttleWhile(Runnable work) {
+        pauseFactor = Scale.isThorough() ? 1 : 8;
+        try {
+            work.run();
+        } finally {
+            pauseFactor = 1;
         }
     }
 
