@@ -1,6 +1,9 @@
 import { Component, inject, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
+import { Rights } from '../../api/rights';
+import { SYSTEM } from '../../api/targets';
 import { Telemetry } from '../../api/telemetry';
+import { parsePath } from '../../model/path';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
@@ -8,12 +11,12 @@ import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { MODE } from './words';
 import { AddSetting } from '../../ui/add-setting';
-import { MissingAccounts } from './missing-accounts';
+import { LoopAccounts } from './loop-accounts';
 
 /** The programs that change settings by themselves. */
 @Component({
   selector: 'tt-loops',
-  imports: [AddSetting, Empty, MissingAccounts, Pill, ProblemNote, RouterLink],
+  imports: [AddSetting, Empty, LoopAccounts, Pill, ProblemNote, RouterLink],
   template: `
     <div class="row">
       <h1 class="grow">Control loops</h1>
@@ -23,7 +26,7 @@ import { MissingAccounts } from './missing-accounts';
     @if (all.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="all.reload()" />
     } @else if (shown(); as loops) {
-      <tt-missing-accounts [loops]="loops" />
+      <tt-loop-accounts [loops]="loops" />
       <div class="card tight">
         @if (loops.length) {
           <table class="table folds">
@@ -52,20 +55,25 @@ import { MissingAccounts } from './missing-accounts';
             </tbody>
           </table>
         } @else {
-          <tt-empty title="No loops yet"
+          <tt-empty [title]="access() === 'all' ? 'No loops yet' : 'No loops that you may see'"
             >A loop is a program that may change certain settings, within bounds that an administrator gives it.</tt-empty
           >
         }
       </div>
+      @if (access() && access() !== 'all') {
+        <p class="soft">Loops that you do not review may be hidden, even if they change your targets. History shows their changes.</p>
+      }
     }
   `,
-  styles: '.card, tt-problem { margin-top: 16px; }',
+  styles: '.card, .card + p, tt-problem { margin-top: 16px; }',
 })
 export class LoopsPage {
   private readonly api = inject(Telemetry);
+  private readonly rights = inject(Rights);
   protected readonly words = MODE;
   protected readonly all = resource({ loader: ({ abortSignal }) => this.api.loops(abortSignal) });
   protected readonly shown = latest(this.all);
+  protected readonly access = latest(resource({ loader: () => this.rights.access('read', SYSTEM, parsePath('/system/loops')) }));
 
   constructor() {
     refresh(() => this.all.reload());

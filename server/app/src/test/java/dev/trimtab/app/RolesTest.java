@@ -98,6 +98,25 @@ class RolesTest {
     }
 
     @Test
+    void loopOperatorNeedsBothTheGroupAndTheLoop() {
+        String loop = SYSTEM + "/loops/loop[name=tuner]";
+        String settings = "{'target': [%s], 'rule': [{'name': 'text', 'path': '/site/description'}]}";
+        String rome = SITE.formatted("acme", "rome");
+        server.addUser("tuner", "'loop-operator@acme'");
+        ok("PUT", loop, settings.formatted("'umbrella'"));
+        assertThat(status("tuner", "GET", rome, "")).isEqualTo(404);
+        assertThat(status("tuner", "GET", SITE.formatted("umbrella", "rome"), ""))
+                .isEqualTo(404);
+
+        ok("PUT", loop, settings.formatted("'acme'"));
+        assertThat(status("tuner", "PATCH", rome, "{'description': 'tuned'}")).isEqualTo(200);
+
+        ok("DELETE", loop, "");
+        assertThat(status("tuner", "PATCH", rome, "{'description': 'unguarded'}"))
+                .isEqualTo(404);
+    }
+
+    @Test
     void rightsSayWhichRoleAllowsWhat() {
         ok("PATCH", SYSTEM + "/bindings", """
                 {'binding': [{'name': 'staff reads acme', 'role': 'reader', 'group': ['staff'], 'target': ['acme']}]}""");

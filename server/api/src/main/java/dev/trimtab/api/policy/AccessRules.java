@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The roles and bindings that are configured, with labels resolved to the names of targets. Immutable.
@@ -16,10 +17,16 @@ import java.util.TreeMap;
  * @param roles the permissions of each role by its name
  * @param ofUsers the bindings that name a user
  * @param ofGroups the bindings that name a group
+ * @param loops the targets of each control loop, by the name of its account
  */
 record AccessRules(
-        Map<String, List<Permission>> roles, Map<String, List<Binding>> ofUsers, Map<String, List<Binding>> ofGroups) {
-    static final AccessRules NONE = new AccessRules(Map.of(), Map.of(), Map.of());
+        Map<String, List<Permission>> roles,
+        Map<String, List<Binding>> ofUsers,
+        Map<String, List<Binding>> ofGroups,
+        Map<String, List<String>> loops) {
+    static final AccessRules NONE = new AccessRules(Map.of(), Map.of(), Map.of(), Map.of());
+
+    private static final String LOOP_OPERATOR = "loop-operator";
 
     /**
      * What a role permits.
@@ -36,12 +43,26 @@ record AccessRules(
     record Binding(String name, String role, Optional<Set<String>> targets) {}
 
     List<Binding> bindingsOf(Principal principal) {
-        if (ofUsers.isEmpty() && ofGroups.isEmpty()) {
+        if (ofUsers.isEmpty() && ofGroups.isEmpty() && loops.isEmpty()) {
             return List.of();
         }
         List<Binding> bindings = new ArrayList<>(ofUsers.getOrDefault(principal.subject(), List.of()));
         principal.groups().stream().sorted().forEach(group -> bindings.addAll(ofGroups.getOrDefault(group, List.of())));
+        loopBinding(principal).ifPresent(bindings::add);
         return bindings.stream().distinct().toList();
+    }
+
+    /**
+     * The group {@code loop-operator@TARGET} gives the role {@code operator} only while the account's loop has that target, so that
+     * its rights end with its guard rails. A configured role with this name keeps its meaning.
+     */
+    private Optional<Binding> loopBinding(Principal principal) {
+        Set<String> targets = loops.getOrDefault(principal.subject(), List.of()).stream()
+                .filter(target -> principal.groups().contains(LOOP_OPERATOR + "@" + target))
+                .collect(Collectors.toSet());
+        return targets.isEmpty() || roles.containsKey(LOOP_OPERATOR)
+                ? Optional.empty()
+                : Optional.of(new Binding("of loop " + principal.subject(), "operator", Optional.of(targets)));
     }
 
     /** The configured roles that groups, written ROLE or ROLE@TARGET, and bindings name. */

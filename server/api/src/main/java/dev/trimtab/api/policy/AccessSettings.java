@@ -27,12 +27,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads roles, bindings and the labels of targets out of the server's own configuration, again when that has changed. Thread-safe. */
+/** Reads roles, bindings, loops and the labels of targets out of the server's own configuration, again when that has changed. Thread-safe. */
 final class AccessSettings {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(false, false, Content.CONFIG, 0);
     private static final Path ROLES = Path.parse("/system/roles");
     private static final Path BINDINGS = Path.parse("/system/bindings");
+    private static final Path LOOPS = Path.parse("/system/loops");
     private static final Path LABELS = Path.parse("/system/targets/target[name=*]/label[name=*]/value");
 
     private final Targets targets;
@@ -67,7 +68,11 @@ final class AccessSettings {
     private static AccessRules rules(VisibleTarget system) {
         JsonNode roles = json(system, ROLES).path("role");
         JsonNode bindings = json(system, BINDINGS).path("binding");
-        if (roles.isEmpty() && bindings.isEmpty()) {
+        Map<String, List<String>> loops = new HashMap<>();
+        json(system, LOOPS)
+                .path("loop")
+                .forEach(loop -> loops.put(loop.path("name").asText(), texts(loop, "target")));
+        if (roles.isEmpty() && bindings.isEmpty() && loops.isEmpty()) {
             return AccessRules.NONE;
         }
         boolean usesLabels = roles.findValue("label") != null || bindings.findValue("label") != null;
@@ -86,7 +91,7 @@ final class AccessSettings {
             users.put(binding, texts(one, "user"));
             groups.put(binding, texts(one, "group"));
         }
-        return new AccessRules(permissions, AccessRules.by(users), AccessRules.by(groups));
+        return new AccessRules(permissions, AccessRules.by(users), AccessRules.by(groups), loops);
     }
 
     private static Permission permission(JsonNode permission, Map<String, Set<String>> labelled) {

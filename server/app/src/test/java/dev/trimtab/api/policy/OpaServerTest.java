@@ -116,7 +116,7 @@ class OpaServerTest {
         }
         Action[] actions = Action.values();
         return PolicyQuestion.of(
-                new AccessRules(roles, AccessRules.by(users), Map.of()),
+                new AccessRules(roles, AccessRules.by(users), Map.of(), Map.of()),
                 new Principal("olga", groups, "test"),
                 actions[random.nextInt(actions.length)],
                 new TargetId(pick(random, TARGETS)));

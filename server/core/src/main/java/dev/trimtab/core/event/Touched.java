@@ -15,7 +15,7 @@ final class Touched {
     private static final int ENTRY = 3;
 
     /** What is below these decides who sees which targets. */
-    private static final Set<String> RIGHTS = Set.of("roles", "bindings");
+    private static final Set<String> RIGHTS = Set.of("roles", "bindings", "loops");
 
     private final Set<TargetId> targets = new HashSet<>();
     private final Set<ModelId> models = new HashSet<>();
