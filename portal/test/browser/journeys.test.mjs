@@ -267,6 +267,7 @@ it('sets up a loop with guard rails, and its token, in 12 clicks', async test =>
   await look(portal, page, 'journey loop');
   await press(page, 'Review');
   await commit(page);
+  const transaction = page.url();
   await menu(page, 'Loops');
   await press(page, 'Create account and token');
   await page.getByText('It is shown only now').waitFor();
@@ -283,6 +284,23 @@ it('sets up a loop with guard rails, and its token, in 12 clicks', async test =>
   assert.equal(change.ok, false);
   const [{ min, max }] = (await portal.request('GET', `${SYSTEM}/loops/loop[name=rate-loop]`)).rule;
   assert.deepEqual([Number(min), Number(max)], [50e6, 1.5e9]);
+
+  const { password } = await portal.request('POST', '/api/v1/users', { name: 'ella', groups: ['enterprise-administrator@acme'] });
+  const hers = await journey.signIn('ella', password);
+  await hers.goto(`${portal.url}/portal/loops`);
+  await hers.getByText('Loops that you do not review may be hidden').waitFor();
+  await hers.getByText('No loops that you may see').waitFor();
+  await hers.close();
+  await portal.request('DELETE', '/api/v1/users/ella');
+
+  await page.goto(`${transaction}?undo=true`);
+  await press(page, 'Undo it now');
+  await page.getByText('Undo transaction').or(page.getByText('Undo:')).first().waitFor();
+  const target = await fetch(`${portal.url}/api/v1/targets/acme/data`, { headers: { Authorization: `Bearer ${token}` } });
+  assert.equal(target.status, 404, 'its rights end with the loop');
+  await menu(page, 'Loops');
+  await press(page, 'Remove account and tokens');
+  await page.getByText('has no loop').waitFor({ state: 'detached' });
 });
 
 it('asks for a second person, and takes a change through that, in 20 clicks', async test => {
@@ -321,6 +339,29 @@ it('asks for a second person, and takes a change through that, in 20 clicks', as
 
   journey.end(test, 20);
   assert.deepEqual(await read('acme', '/traffic-class[traffic-class-id=video]'), { 'traffic-class-id': 'video' });
+});
+
+it('tells the author when no approver may read a request, and what helps', async () => {
+  const ask = async operation => {
+    const { id } = await portal.request('POST', '/api/v1/change-sets', {});
+    await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations: [operation] });
+    return (await portal.request('POST', '/api/v1/approvals', { changeSet: id })).id;
+  };
+  const warnings = async id => (await portal.request('GET', `/api/v1/approvals/${id}`)).warnings?.join();
+  const value = { 'sim-card': [{ 'sim-id': 'one', imsi: '001010000000001' }] };
+  const card = await ask({ operation: 'create', target: 'acme', path: '/site[site-id=rome]', value });
+  const removal = await ask({ operation: 'delete', target: 'system', path: '/system/approvals/rule[name=production]' });
+  assert.equal(await warnings(card), undefined, "the guide's approver reads IMSIs");
+
+  const page = await portal.signedIn(`approvals/${removal}`);
+  await page.getByText(/No known approver in change-board .* add them to reader \(/).waitFor();
+  await look(portal, page, 'journey warning');
+
+  await portal.request('PATCH', '/api/v1/users/olga', { groups: ['reader'] });
+  assert.match(await warnings(card), /No second person is known in change-board/);
+  await portal.request('PATCH', '/api/v1/users/olga', { groups: ['reader', 'change-board'] });
+  assert.equal(await warnings(removal), undefined);
+  assert.match(await warnings(card), /add them to subscriber-data@acme\.$/);
 });
 
 it('warns of a rule without approvers, and finds a setting by its name', async () => {

@@ -39,7 +39,7 @@ export const NOTHING_FREE = 'No value is free. Fill in the fields that it depend
       <tt-call-note [hint]="hint()" [spot]="spot()" [text]="values()[0] ?? ''" [isAllowing]="isInGuide()" />
     }
     @if (hint()['needs-members']) {
-      <tt-group-note [groups]="values()" [targets]="targets() ?? []" />
+      <tt-group-note [groups]="values()" [targets]="targets() ?? []" [commits]="isOfLoop()" />
     }
     @if (isQuery() && session.isAdministrator()) {
       <tt-dial-preview [spot]="spot()" />
@@ -61,6 +61,7 @@ export class FieldExtras {
 
   protected readonly attempt = new Attempt();
   protected readonly isQuery = computed(() => schemaPath(this.spot().leaf) === DIAL_QUERY);
+  protected readonly isOfLoop = computed(() => schemaPath(this.spot().leaf).startsWith('/system/loops/'));
   protected readonly length = computed(() => {
     const usual = this.hint()['next-free']?.length;
     return usual && Number(this.values()[0]?.match(/\/(\d{1,3})$/)?.[1] ?? usual);

@@ -1,7 +1,7 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { People } from '../api/people';
 import { Session } from '../api/session';
-import { groupOf } from '../model/groups';
+import { approverRoles, reviewerRoles } from '../model/groups';
 import { Attempt } from './attempt';
 import { CopyButton } from './copy-button';
 import { latest } from './latest';
@@ -29,16 +29,19 @@ import { ProblemNote } from './problem-note';
               (input)="name.set(who.value.trim())"
               (keydown.enter)="$event.preventDefault(); add()"
             />
-            @if (targets().length) {
-              <select #choice class="input" aria-label="Role of the member" (change)="role.set(choice.value)">
-                <option value="reader">as reader of {{ targets().join(', ') }}</option>
-                <option value="operator">as operator of {{ targets().join(', ') }}</option>
-                <option value="">with no further role</option>
-              </select>
-            }
+            <select #choice class="input" aria-label="Role of the member" (change)="chosen.set(choice.value)">
+              @for (one of roles(); track one.label) {
+                <option [value]="one.label" [selected]="one === role()">{{ one.label }}</option>
+              }
+            </select>
             <button type="button" class="button" [disabled]="!name() || attempt.isBusy()" (click)="add()">Add to {{ groups()[0] }}</button>
           </div>
-          <p class="soft">This takes effect at once. A member has to be able to read all of a change.</p>
+          <p class="soft">
+            This takes effect at once. A member has to be able to read all of a change.
+            @if (!commits()) {
+              A change that touches the server's settings, such as an allow-list or this rule, needs a reader of all targets and settings.
+            }
+          </p>
         }
       </div>
     }
@@ -73,6 +76,9 @@ import { ProblemNote } from './problem-note';
       flex: 1 1 160px;
       width: 160px;
     }
+    select.input {
+      flex-basis: 320px;
+    }
     .button {
       white-space: normal;
     }
@@ -84,10 +90,17 @@ export class GroupNote {
   readonly groups = input.required<string[]>();
   /** That a new member gets a role on. */
   readonly targets = input<string[]>([]);
+  readonly isForAllTargets = input(false);
+  /** Whether members commit the changes themselves. */
+  readonly commits = input(false);
 
   protected readonly attempt = new Attempt();
   protected readonly name = signal('');
-  protected readonly role = signal('reader');
+  protected readonly chosen = signal('');
+  protected readonly roles = computed(() =>
+    this.commits() ? reviewerRoles(this.targets()) : approverRoles(this.targets(), this.isForAllTargets()),
+  );
+  protected readonly role = computed(() => this.roles().find(({ label }) => label === this.chosen()) ?? this.roles()[0]);
   protected readonly added = signal<{ name: string; group: string; password?: string } | undefined>(undefined);
   private readonly read = resource({
     params: () => this.session.mayAudit() || undefined,
@@ -103,8 +116,7 @@ export class GroupNote {
     if (!name) return;
     await this.attempt.run(async () => {
       const known = (await this.people.list('users')).find(user => user.name === name);
-      const roles = role ? this.targets().map(target => groupOf({ role, target })) : [];
-      const groups = [...new Set([...(known?.groups ?? []), group, ...roles])];
+      const groups = [...new Set([...(known?.groups ?? []), group, ...role.groups])];
       if (known) await this.people.change('users', name, { groups });
       this.added.set({ name, group, password: known ? undefined : await this.people.add('users', name, { groups }) });
       this.read.reload();

@@ -21,13 +21,13 @@ import { STATUS } from './words';
   selector: 'tt-approval',
   imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink],
   templateUrl: './approval.html',
-  styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; }',
+  styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; } .warning { border-color: var(--waiting); }',
 })
 export class ApprovalPage {
   private readonly api = inject(Approvals);
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);
-  private readonly session = inject(Session);
+  protected readonly session = inject(Session);
   protected readonly words = STATUS;
   protected readonly approvers = approvers;
   protected readonly confirmWithin = signal<number | undefined>(undefined);

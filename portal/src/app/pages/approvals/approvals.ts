@@ -55,7 +55,9 @@ import { RulesCard } from './rules-card';
             </tbody>
           </table>
         } @else {
-          <tt-empty title="No requests">A change waits here when a rule asks for a second person.</tt-empty>
+          <tt-empty title="No requests">
+            A change waits here when a rule asks for a second person. You see it only if you may read all of it.
+          </tt-empty>
         }
       </div>
     }

@@ -34,7 +34,7 @@ const RULES = parsePath('/system/approvals/rule');
           <div>
             <tt-place-link [target]="system" [path]="placeOf(rule)">{{ rule.name }}</tt-place-link>
             <p class="soft">{{ inWords(rule) }}</p>
-            <tt-group-note [groups]="rule['approver-group']" [targets]="rule.target ?? []" />
+            <tt-group-note [groups]="rule['approver-group']" [targets]="rule.target ?? []" [isForAllTargets]="!!rule['all-targets']" />
           </div>
         }
       </section>

@@ -95,6 +95,7 @@ final class RequestActions {
             } else if (!request.path("byPerson").asBoolean()) {
                 lines.add("needs     two people, since a program has made it");
             }
+            request.path("warnings").forEach(text -> lines.add("warning   " + Plain.of(text)));
             for (JsonNode one : request.path("decisions")) {
                 lines.add(((one.path("approves").asBoolean() ? "approved  " : "rejected  ") + Plain.of(one.path("by"))
                                 + " " + Plain.time(one.path("time")) + " " + Plain.of(one.path("comment")))

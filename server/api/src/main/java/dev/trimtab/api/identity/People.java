@@ -95,6 +95,15 @@ public final class People {
         return new Principal(account.name(), account.groups(), "none");
     }
 
+    /** The enabled users in any of these groups. It checks no rights, so callers must not show their names. */
+    public List<Principal> members(Set<String> groups) {
+        return accounts.all().stream()
+                .filter(account -> !account.isService() && !account.disabled())
+                .filter(account -> account.groups().stream().anyMatch(groups::contains))
+                .map(account -> new Principal(account.name(), account.groups(), "none"))
+                .toList();
+    }
+
     /** Somebody with these groups, for the same: users of an identity provider are not known here. */
     public Principal imagined(Principal by, String name, Set<String> groups) {
         requireAuditor(by);

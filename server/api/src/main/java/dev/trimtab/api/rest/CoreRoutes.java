@@ -32,6 +32,7 @@ import dev.trimtab.api.rest.target.AccountingResource;
 import dev.trimtab.api.rest.target.DriftResource;
 import dev.trimtab.api.rest.target.ImportResource;
 import dev.trimtab.api.rest.target.TargetResource;
+import dev.trimtab.api.rest.transaction.ApproverWarnings;
 import dev.trimtab.api.rest.transaction.ChangeRequestResource;
 import dev.trimtab.api.rest.transaction.ChangeSetResource;
 import dev.trimtab.api.rest.transaction.Changes;
@@ -234,8 +235,11 @@ final class CoreRoutes {
 
     private void changeSets() {
         var sets = new ChangeSetResource(services.changeSets(), services.changeRequests(), changes, settings);
-        new ChangeRequestResource(services.changeRequests(), services.history(), sets, false).addTo(routes, session);
-        new ChangeRequestResource(services.changeRequests(), services.history(), sets, true).addTo(routes, session);
+        var warnings = new ApproverWarnings(services.identities().people(), services.authorizer());
+        new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, false)
+                .addTo(routes, session);
+        new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, true)
+                .addTo(routes, session);
         String one = "/api/v1/change-sets/{id}";
         routes.add("/api/v1/change-sets", Map.of(GET, session.known(sets::list), POST, session.known(sets::create)));
         routes.add(

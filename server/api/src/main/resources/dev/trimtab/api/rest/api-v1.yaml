@@ -3890,6 +3890,7 @@ components:
               edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}}
               migrated: {$ref: '#/components/schemas/ApiMigrated'}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do now that an undo cannot repair; only where one open request is read.'}
+        warnings: {type: array, items: {type: string}, description: 'Why no known user can approve it, and what helps; only where one waiting request is read.'}
         transaction: {type: integer, format: int64, description: That it became; only where one request is read.}
     PlannedChange:
       type: object

@@ -35,7 +35,11 @@ import java.util.stream.Collectors;
  * @param isApprovals whether this is {@code /api/v1/approvals}, which has only those that their authors commit
  */
 public record ChangeRequestResource(
-        ChangeRequests requests, History history, ChangeSetResource sets, boolean isApprovals) {
+        ChangeRequests requests,
+        History history,
+        ChangeSetResource sets,
+        ApproverWarnings warnings,
+        boolean isApprovals) {
 
     public void addTo(ResourceRoutes routes, SessionResource session) {
         String one = url() + "/{id}";
@@ -139,9 +143,13 @@ public record ChangeRequestResource(
         ObjectNode body = summary(view);
         Changes.addEffects(requests.effects(principal, view), body);
         ArrayNode changes = body.putArray("changes");
-        new TreeMap<>(requests.changes(principal, view))
-                .forEach((target, change) ->
-                        TransactionJson.change(change, changes.addObject().put("target", target.value())));
+        var shown = new TreeMap<>(requests.changes(principal, view));
+        shown.forEach((target, change) ->
+                TransactionJson.change(change, changes.addObject().put("target", target.value())));
+        if (view.status() == ChangeRequest.Status.WAITING && !view.mayDecide()) {
+            warnings.of(view.request(), shown)
+                    .forEach(text -> body.withArray("warnings").add(text));
+        }
         transaction(principal, view.request()).ifPresent(index -> body.put("transaction", index));
         SessionResource.answer(ctx, body);
     }
