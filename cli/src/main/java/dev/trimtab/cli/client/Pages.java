@@ -9,6 +9,8 @@ import dev.trimtab.client.Json;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a list that the server gives in pages, the newest first. */
 public final class Pages {
@@ -17,15 +19,26 @@ public final class Pages {
     private final ApiClient api;
     private final String resource;
     private final String member;
+    private final @Nullable Predicate<JsonNode> condition;
 
     /**
      * @param resource the path of the list
      * @param member where its document has the entries
      */
     public Pages(ApiClient api, String resource, String member) {
+        this(api, resource, member, null);
+    }
+
+    private Pages(ApiClient api, String resource, String member, @Nullable Predicate<JsonNode> condition) {
         this.api = api;
         this.resource = resource;
         this.member = member;
+        this.condition = condition;
+    }
+
+    /** With a filter that the server does not have. It reads full pages, and gives no {@code next} if it stops inside one. */
+    public Pages where(Predicate<JsonNode> test) {
+        return new Pages(api, resource, member, test);
     }
 
     /**
@@ -53,9 +66,12 @@ public final class Pages {
         String next = before;
         int shortPages = 0;
         do {
-            int wanted = Math.min(PAGE, limit - entries.size());
+            int wanted = condition == null || limit < 1 ? Math.min(PAGE, limit - entries.size()) : PAGE;
             page = api.send(request(wanted, filters, next)).body();
-            page.path(member).forEach(entries::add);
+            page.path(member)
+                    .valueStream()
+                    .filter(entry -> condition == null || condition.test(entry))
+                    .forEach(entries::add);
             shortPages += page.path(member).size() < wanted ? 1 : 0;
             for (JsonNode gap : page.path("missing")) {
                 if (gaps.add(gap)) {
@@ -65,6 +81,10 @@ public final class Pages {
             next = page.path("next").asText();
         } while (!next.isEmpty() && entries.size() < limit && shortPages < shortPagesMax);
         page.properties().forEach(property -> all.putIfAbsent(property.getKey(), property.getValue()));
+        while (entries.size() > limit) {
+            entries.remove(limit);
+            all.remove("next");
+        }
         return all;
     }
 

@@ -64,6 +64,8 @@ public final class Grammar {
             if (!command.getSubcommands().containsKey("show")) {
                 command.addSubcommand(show(bare(maker)));
             }
+        } else if (name.equals("audit")) { // a log: it has no plural, and its events have no names to show them by
+            command.addSubcommand(list(bare(maker)));
         }
         addTargetFlags(command);
         return command.setDefaultValueProvider(Grammar::givenBeforeTheVerb);

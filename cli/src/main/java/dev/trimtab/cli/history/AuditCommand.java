@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,11 +24,26 @@ import picocli.CommandLine.Option;
         name = "audit",
         description = "Lists who did or tried what, the newest first; for auditors and administrators.")
 public final class AuditCommand implements Callable<Integer> {
+    /** Events have no field for targets. These are the places where their text names one. */
+    private static final String BEFORE_TARGET = String.join(
+            "|",
+            "^(?:create|update|replace|delete|allocate|require|read|call) ",
+            "^(?:destructive effect|\\w+ commit '.*') of ",
+            "^[A-Z]+ /api/v1/(?:\\S+/)?targets/",
+            "^[A-Z]+ /[^/]+/v\\d+\\.[^/]+/",
+            " /system/targets/target\\[name=");
+
     @Mixin
     private final ServerOptions server;
 
     @Option(names = "--limit", paramLabel = "COUNT", defaultValue = "20", description = "how many at most; default 20")
     private int limit;
+
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "only events that name this target")
+    private String target = "";
 
     @Option(names = "--by", paramLabel = "USER", description = "only what this user did")
     private String user = "";
@@ -66,9 +83,11 @@ public final class AuditCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
+            String search = text.isEmpty() ? target : text;
             Map<String, String> filters = Map.of(
-                    "user", user, "action", action, "outcome", outcome, "text", text, "since", since, "until", until);
-            JsonNode list = new Pages(api, "/api/v1/audit", "events").newest(limit, filters);
+                    "user", user, "action", action, "outcome", outcome, "text", search, "since", since, "until", until);
+            var pages = new Pages(api, "/api/v1/audit", "events");
+            JsonNode list = (target.isEmpty() ? pages : pages.where(namesTarget())).newest(limit, filters);
             list.path("unreachable")
                     .forEach(node -> terminal.warn(
                             "node " + Plain.of(node) + " does not answer: its newest events may be missing"));
@@ -79,6 +98,11 @@ public final class AuditCommand implements Callable<Integer> {
             output.print(list, () -> table(list));
             return ExitCode.OK;
         }
+    }
+
+    private Predicate<JsonNode> namesTarget() {
+        Pattern pattern = Pattern.compile("(?:" + BEFORE_TARGET + ")" + Pattern.quote(target) + "(?![a-z0-9.-])");
+        return event -> event.path("what").valueStream().map(JsonNode::asText).anyMatch(pattern.asPredicate());
     }
 
     private static List<String> table(JsonNode list) {

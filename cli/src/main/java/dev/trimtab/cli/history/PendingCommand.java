@@ -5,6 +5,7 @@ import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.Seconds;
 import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.TargetFilter;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.ShowCommand;
@@ -36,6 +37,9 @@ public final class PendingCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output;
 
+    @Mixin
+    private final TargetFilter filter = new TargetFilter();
+
     private PendingCommand(Terminal terminal) {
         server = new ServerOptions(terminal);
         output = new OutputOptions(terminal);
@@ -53,6 +57,7 @@ public final class PendingCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
             JsonNode document = api.send(ApiRequest.get(URL)).body();
+            filter.retain(document.path("commits"), "targets");
             var table = new Table(List.of("id", "transaction", "by", "undone at", "locks", "problem"));
             document.path("commits")
                     .forEach(commit -> table.row(List.of(

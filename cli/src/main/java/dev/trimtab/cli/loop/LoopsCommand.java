@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.TargetFilter;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
@@ -27,6 +28,9 @@ public final class LoopsCommand implements Callable<Integer> {
 
     @Mixin
     private final OutputOptions output;
+
+    @Mixin
+    private final TargetFilter filter = new TargetFilter();
 
     private LoopsCommand(Terminal terminal) {
         server = new ServerOptions(terminal);
@@ -56,6 +60,7 @@ public final class LoopsCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (ApiClient api = server.connect()) {
             JsonNode document = api.send(ApiRequest.get("/api/v1/loops")).body();
+            filter.retain(document.path("loops"), "target");
             var table = new Table(List.of("loop", "mode", "targets", "rules", "proposals", "description"));
             document.path("loops")
                     .forEach(loop -> table.row(List.of(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.TargetFilter;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
@@ -31,6 +32,9 @@ public abstract class RequestsCommand implements Callable<Integer> {
 
     @Mixin
     private final OutputOptions output;
+
+    @Mixin
+    private final TargetFilter filter = new TargetFilter();
 
     @Option(names = "--all", description = "also those that have ended")
     private boolean all;
@@ -92,7 +96,9 @@ public abstract class RequestsCommand implements Callable<Integer> {
             ObjectNode document = Json.object();
             var table = new Table(List.of("request", "status", "author", "targets", "created", "comment"));
             ArrayNode shown = document.putArray(member);
-            for (JsonNode request : api.send(ApiRequest.get(url)).body().path(member)) {
+            JsonNode requests = api.send(ApiRequest.get(url)).body().path(member);
+            filter.retain(requests, "targets");
+            for (JsonNode request : requests) {
                 if (all || OPEN.contains(request.path("status").asText())) {
                     shown.add(request);
                     table.row(List.of(

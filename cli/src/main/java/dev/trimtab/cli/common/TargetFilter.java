@@ -1,0 +1,22 @@
+package dev.trimtab.cli.common;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import picocli.CommandLine.Option;
+
+/** Narrows a list that the server gives in one piece to one target. */
+public final class TargetFilter {
+    @Option(
+            names = {"-t", "--target"},
+            paramLabel = "TARGET",
+            description = "lists only those of this target")
+    private String name = "";
+
+    /** Removes the entries that do not have the target in their array {@code member}. */
+    public void retain(JsonNode list, String member) {
+        if (!name.isEmpty() && list instanceof ArrayNode entries) {
+            entries.removeIf(entry ->
+                    entry.path(member).valueStream().map(JsonNode::asText).noneMatch(name::equals));
+        }
+    }
+}
