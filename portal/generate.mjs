@@ -1,5 +1,5 @@
-// Writes what the portal takes from other folders to target/api/: the types of the API, as its document describes them, and the workflows
-// that come with the server.
+// Writes what the portal takes from other folders to target/api/: the types of the API, as its document describes them, the workflows
+// that come with the server, and the names of its start-up settings.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import openapiTS, { astToString } from 'openapi-typescript';
@@ -18,3 +18,11 @@ const workflows = readdirSync(library).map(file => {
   return { name, version, title, summary, path, value };
 });
 writeFileSync('target/api/workflows.json', JSON.stringify(workflows));
+
+const [, ...sections] = readFileSync('../distribution/manual/settings.txt', 'utf8').split(/^## /m);
+const settings = sections.flatMap(section => {
+  const [heading] = section.toLowerCase().split('\n');
+  const anchor = heading.replace(/[^\w -]/g, '').replaceAll(' ', '-');
+  return [...section.matchAll(/^([a-z]\S*) \|/gm)].map(([, name]) => ({ name, anchor }));
+});
+writeFileSync('target/api/settings.json', JSON.stringify(settings));

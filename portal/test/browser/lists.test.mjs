@@ -150,11 +150,14 @@ describe('an object', () => {
     const page = await portal.signedIn(VIDEO);
     await page.getByRole('link', { name: 'Duplicate' }).click();
     await page.getByLabel('Slice ID').fill('video-2');
+    await page.getByText(/^Not copied.*Differentiator/).waitFor();
+    await page.getByLabel('Differentiator').fill('77');
     await addToChanges(page);
     const [{ id }] = (await portal.request('GET', '/api/v1/change-sets')).changeSets;
     const { changes } = await portal.request('GET', `/api/v1/change-sets/${id}`);
     const original = await portal.request('GET', '/api/v1/targets/acme/data?content=config&defaults=false&path=/site[site-id=berlin]/slice[slice-id=video]');
-    assert.deepEqual(changes[0].value, { ...original, 'slice-id': 'video-2' });
+    delete original['device-group'];
+    assert.deepEqual(changes[0].value, { ...original, 'slice-id': 'video-2', sd: '77' });
     await discard(page);
   });
 

@@ -164,6 +164,109 @@ it('says why a device cannot connect, and leads to what mends it', async () => {
   await page.getByRole('row', { name: /camera-1.*Active.*\(secret\)/ }).waitFor();
 });
 
+const visit = (page, path) => page.goto(`${portal.url}/portal/${path}`);
+
+async function pick(page, label, name) {
+  await page.getByRole('combobox', { name: label }).click();
+  await page.getByRole('option', { name }).click();
+}
+
+async function add(page) {
+  await press(page, 'Add to changes');
+  await page.getByText('changed by you, not committed').waitFor();
+}
+
+async function discard(page) {
+  await press(page, 'Discard all');
+  await press(page, 'Discard');
+  await page.getByText('Nothing is changed').waitFor();
+}
+
+it('proposes free values for another slice, and says what the core would refuse', async () => {
+  const page = await portal.signedIn('targets/acme/guide?path=/site[site-id=berlin]/slice');
+  assert.equal(await page.getByLabel('Differentiator').inputValue(), '010204');
+  assert.equal(await page.getByLabel('Addresses').inputValue(), '10.251.0.0/16');
+  await answer(page, { 'Name of the slice': 'guests', 'Address of the user plane': 'upf-2.example.org' });
+  await page.getByLabel('Differentiator').fill('010203');
+  await add(page);
+  await visit(page, 'changes');
+  await page.getByRole('alert').getByText('same SST and SD').waitFor();
+  await page.getByRole('button', { name: 'Commit anyway' }).waitFor();
+  await look(portal, page, 'a review with a refusal');
+  await discard(page);
+});
+
+it('warns of a core that is not on the allow-list, until the changes allow it', async () => {
+  const form = 'targets/acme/edit?path=/site[site-id=berlin]/connectivity-service/core-5g';
+  const page = await portal.signedIn(form);
+  await page.getByLabel(/^\s*Endpoint/).fill(core.at.replace('127.0.0.1', 'localhost'));
+  await add(page);
+  await visit(page, 'changes');
+  await page.getByRole('alert').getByText('is not allowed').waitFor();
+  await visit(page, form);
+  await press(page, 'Allow it');
+  await page.getByRole('link', { name: 'Changes 2' }).click();
+  await page.getByText('all rules hold').waitFor();
+  await discard(page);
+});
+
+it('connects a device with a free SIM card', async () => {
+  const site = '/site[site-id=berlin]';
+  await portal.request('PUT', `/api/v1/targets/acme/data?path=${site}/sim-card[sim-id=spare]`, { imsi: '208930100000003' });
+  const page = await portal.signedIn(`targets/acme/guide?path=${site}/device`);
+  await answer(page, { 'Name of the device': 'camera-3' });
+  await pick(page, 'Device group', 'cameras');
+  await page.getByRole('combobox', { name: 'Existing SIM card' }).click();
+  await page.getByRole('option', { name: 'spare' }).waitFor();
+  assert.equal(await page.getByRole('option', { name: 'camera-1' }).count(), 0);
+  await page.getByRole('option', { name: 'spare' }).click();
+  await add(page);
+  await page.getByRole('link', { name: 'spare' }).waitFor();
+  await page.getByRole('link', { name: 'Device group cameras' }).waitFor();
+  await visit(page, 'changes');
+  await discard(page);
+});
+
+it('runs a chart on a second cluster', async () => {
+  await portal.request('POST', '/api/v1/targets', { name: 'edge', model: 'lifecycle', version: '1.0.0' });
+  const cluster = ['one', 'two'].map(name => ({ name, method: 'helm', 'api-server': `https://${name}.example.org` }));
+  await portal.request('PUT', '/api/v1/targets/edge/data', { cluster });
+  const guide = 'targets/edge/guide?path=/deployment';
+  const chart = { 'Name of the chart': 'web', 'Version of the chart': '2.0.0', Repository: 'https://charts.example.org' };
+  const page = await portal.signedIn(guide);
+  await answer(page, chart);
+  await pick(page, 'Cluster', 'one');
+  await add(page);
+
+  await visit(page, guide);
+  await answer(page, chart);
+  await pick(page, 'Cluster', 'two');
+  await press(page, 'Add to changes');
+  await page.getByText(/exists already. Change .What to run/).waitFor();
+  await page.getByLabel('What to run').selectOption('existing-bundle');
+  await pick(page, 'Version of the bundle', '1.0.0');
+  await add(page);
+  await step(page, 'web-two');
+  await visit(page, 'changes');
+  await discard(page);
+});
+
+it('says that the name of a target is taken, and finds settings of every kind', async () => {
+  const page = await portal.signedIn('new-target?from=edge');
+  await page.getByLabel('Name').fill('acme');
+  await page.getByLabel('Model').selectOption('lifecycle 1.0.0');
+  await press(page, 'Add to changes');
+  await page.getByText('The target acme exists already').waitFor();
+
+  const wanted = { 'allow-list': 'adapter access', 'second person': 'Approvals', manual: 'Manual', 'changes-held': 'Start-up' };
+  for (const [text, name] of Object.entries({ ...wanted, soak: 'Soak time' })) {
+    await page.getByRole('combobox', { name: 'Search' }).fill(text);
+    await page.getByRole('option', { name }).first().waitFor();
+  }
+  await page.getByRole('option', { name: 'Soak time' }).click();
+  await page.waitForURL(/edge.*rollout-policy/);
+});
+
 it('offers the same steps on the page of an empty enterprise, and names the answer that breaks a rule', async () => {
   await portal.request('POST', '/api/v1/targets', { name: 'other', model: 'aether', version: '2.1.0' });
   const page = await portal.signedIn('targets/other');

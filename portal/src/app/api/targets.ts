@@ -1,7 +1,7 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
 import { Basket } from './basket';
-import { parsePath } from '../model/path';
+import { entryOf, parsePath } from '../model/path';
 import { Configurations, ListQuery, Page } from './configurations';
 import { Http } from './http';
 import { Problem } from './problem';
@@ -55,6 +55,13 @@ export class Targets {
   /** All that the caller may read, the server itself too. */
   async list(signal?: AbortSignal): Promise<Target[]> {
     return (await this.http.get(url('/api/v1/targets'), {}, signal)).targets;
+  }
+
+  /** Fails if a target has this name, also one that is only in the caller's changes. */
+  async requireFree(name: string): Promise<void> {
+    if (await this.configurations.find(SYSTEM, entryOf(TARGETS, ['name'], { name }), { depth: 1, ...this.basket.view() })) {
+      throw new Problem(0, { title: 'This name is taken', detail: `The target ${name} exists already. Choose another name, or open it under Targets.` });
+    }
   }
 
   /** The names of the adapters that come with the server. */

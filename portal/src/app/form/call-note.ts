@@ -20,6 +20,9 @@ import { Hinted, Spot } from './hinted';
       @if (need() || !protocol()) {
         <p class="soft">An administrator {{ hint().calls ? 'has to allow this address' : 'stores credentials, and allows their use' }}.</p>
       }
+      @if (hint().calls && need(); as need) {
+        <p>Changes that need {{ need.value }} are refused unless it is on the allow-list.</p>
+      }
     } @else {
       @if (need() && missing()?.length) {
         @if (isAllowing()) {

@@ -48,6 +48,8 @@ export class FieldRow {
   /** Whether the path is that of a list, one of whose entries is chosen; and whether a new one is made with its guide. */
   readonly isList = input(false);
   readonly isGuided = input(false);
+  /** Keys of entries that are not offered. */
+  readonly taken = input<string[]>();
   /** There all of the description is shown at once, and an empty field gets the next free value. */
   readonly isInGuide = input(false, { transform: booleanAttribute });
   /** What the form holds. */

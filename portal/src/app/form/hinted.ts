@@ -37,11 +37,13 @@ export class Hinted {
   private readonly session = inject(Session);
   private readonly targets = inject(Targets);
 
-  /** Those with this text in them. */
+  /** Those with this text in them; first those whose last step is one of its words. */
   async values(hint: Hint, spot: Spot, text: string): Promise<Pick[]> {
     const words = text.toLowerCase().split(/\s+/);
     const all = await this.all(hint, spot, text);
-    return all.filter(({ value }) => words.every(word => value.toLowerCase().includes(word))).slice(0, VALUES_MAX);
+    const rank = ({ value }: Pick) => (words.some(word => `/${value.toLowerCase()}`.endsWith(word.replace(/^\/?/, '/'))) ? 0 : 1);
+    const matching = all.filter(({ value }) => words.every(word => value.toLowerCase().includes(word)));
+    return matching.sort((a, b) => rank(a) - rank(b)).slice(0, VALUES_MAX);
   }
 
   private async all(hint: Hint, spot: Spot, text: string): Promise<Pick[]> {

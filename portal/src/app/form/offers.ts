@@ -13,6 +13,8 @@ import { CREDENTIALS, SYSTEM } from '../api/targets';
 import { Hinted, Spot } from './hinted';
 
 const ENTRIES_MAX = 50;
+/** Entries in one request, where most may be taken. */
+const PAGE_MAX = 1000;
 
 /** A list in which somebody may make the entry that a picker lacks. */
 export interface Source {
@@ -41,9 +43,10 @@ export class Offers {
   private readonly basket = inject(Basket);
   private readonly hinted = inject(Hinted);
 
-  async ofLeaf(target: string, leaf: Path, prefix: string, typed: Operation[], signal: AbortSignal): Promise<Offer> {
+  async ofLeaf(target: string, leaf: Path, prefix: string, typed: Operation[], signal: AbortSignal, taken?: string[]): Promise<Offer> {
     const { values, source } = await this.configurations.picks(target, leaf, prefix, this.basket.view(), signal, typed);
     const from = source && sourceList(parsePath(source.path));
+    if (from && taken) return this.ofList(source.target, from.list, prefix, signal, taken);
     return { values, source: from && (await this.source(source.target, from.list, from.key)) };
   }
 
@@ -53,14 +56,21 @@ export class Offers {
     return { values, source: source && { ...source, name: 'credentials', files: hint['credential-file'] ?? ['username', 'password'] } };
   }
 
-  async ofList(target: string, list: Path, text: string, signal: AbortSignal): Promise<Offer> {
+  async ofList(target: string, list: Path, text: string, signal: AbortSignal, taken: string[] = []): Promise<Offer> {
     const { keys, title } = columns(await this.schemas.at(target, list));
     const names = title ? [keys[0], title] : [keys[0]];
     const filter = text ? names.map(name => `${name} contains ${quoted(text)}`).join(' or ') : undefined;
-    const query = { limit: ENTRIES_MAX, fields: names.join(','), filter, ...this.basket.view() };
-    const { entries } = await this.configurations.list<Record<string, string>>(target, list, query, signal);
+    const query = { limit: taken.length ? PAGE_MAX : ENTRIES_MAX, fields: names.join(','), filter, ...this.basket.view() };
+    const used = new Set(taken);
+    const entries: Record<string, string>[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await this.configurations.list<Record<string, string>>(target, list, { ...query, cursor }, signal);
+      entries.push(...page.entries.filter(entry => !used.has(String(entry[keys[0]]))));
+      cursor = page.next;
+    } while (cursor && entries.length < ENTRIES_MAX);
     return {
-      values: entries.map(entry => ({ value: String(entry[keys[0]]), text: title && entry[title] })),
+      values: entries.slice(0, ENTRIES_MAX).map(entry => ({ value: String(entry[keys[0]]), text: title && entry[title] })),
       source: await this.source(target, list, keys[0]),
     };
   }

@@ -67,6 +67,8 @@ export class PickControl implements FormValueControl<string> {
   readonly hint = input<Hint>();
   /** Whether a new entry is made with the guide of its list. */
   readonly isGuided = input(false);
+  /** Keys of entries that are not offered. */
+  readonly taken = input<string[]>();
 
   /** What the form holds, asked for whenever values are looked up. */
   readonly typed = input<() => Operation[]>(() => []);
@@ -83,10 +85,10 @@ export class PickControl implements FormValueControl<string> {
       const [target, place] = [this.target(), parsePath(path)];
       const hint = this.ownHint();
       const offer = this.isList()
-        ? this.offers.ofList(target, place, prefix, abortSignal)
+        ? this.offers.ofList(target, place, prefix, abortSignal, this.taken())
         : hint
           ? this.offers.ofHint(hint, { target, leaf: place, typed: this.typed()() }, prefix)
-          : this.offers.ofLeaf(target, place, prefix, this.typed()(), abortSignal);
+          : this.offers.ofLeaf(target, place, prefix, this.typed()(), abortSignal, this.taken());
       return offer.catch((): Offer => ({ values: [] }));
     },
   });

@@ -1,6 +1,7 @@
 import { Component, computed, inject } from '@angular/core';
 import { MatMenuModule } from '@angular/material/menu';
 import { RouterLink } from '@angular/router';
+import { MANUAL } from '../api/manual';
 import { Session } from '../api/session';
 import { Theme } from './theme';
 
@@ -29,8 +30,7 @@ import { Theme } from './theme';
 export class PersonMenu {
   protected readonly session = inject(Session);
   protected readonly theme = inject(Theme);
-  /** The server names its manual in the page, if it has one. */
-  protected readonly manual = document.querySelector('link[rel=help]')?.getAttribute('href');
+  protected readonly manual = MANUAL;
   protected readonly name = computed(() => this.session.person()?.name ?? '');
   protected readonly initials = computed(() => {
     const words = this.name().split(/[^\p{L}\p{N}]+/u).filter(Boolean);

@@ -10,7 +10,7 @@ import { Icon } from '../ui/icon';
 import { Pages } from './pages';
 
 const PROPOSED_MAX = 12;
-/** Of pages, and of transactions. */
+/** Of pages, of settings, and of transactions. */
 const OTHERS_MAX = 4;
 
 /** Everything is reachable from here: pages, the names and values of all targets, and the comments of transactions. */
@@ -25,7 +25,7 @@ const OTHERS_MAX = 4;
       @if (pages().length) {
         <mat-optgroup label="Pages">
           @for (page of pages(); track $index) {
-            <mat-option [value]="{ link: [page.link], query: page.query }">{{ page.name }} <span class="soft small">{{ page.about }}</span></mat-option>
+            <mat-option [value]="{ link: [page.link], query: page.query, href: page.href }">{{ page.name }} <span class="soft small">{{ page.about }}</span></mat-option>
           }
         </mat-optgroup>
       }
@@ -44,9 +44,16 @@ const OTHERS_MAX = 4;
             }
           </mat-optgroup>
         }
+        @if (settings.value().length) {
+          <mat-optgroup label="Settings">
+            @for (page of settings.value(); track $index) {
+              <mat-option [value]="{ link: [page.link], query: page.query, href: page.href }">{{ page.name }} <span class="soft small">{{ page.about }}</span></mat-option>
+            }
+          </mat-optgroup>
+        }
         @if (found.value().more || (commented.hasValue() && commented.value().next)) {
           <mat-option [value]="{ link: ['/search'], query: { q: text().trim() } }">Show all results</mat-option>
-        } @else if (!groups().length && !pages().length && !changes().length && !commented.isLoading()) {
+        } @else if (!groups().length && !pages().length && !changes().length && !commented.isLoading() && !settings.value().length && !settings.isLoading()) {
           <mat-option disabled>No page, name, value or comment has this in it</mat-option>
         }
       }
@@ -80,6 +87,14 @@ export class SearchBox {
     },
   });
   protected readonly changes = computed(() => (this.commented.hasValue() ? this.commented.value().transactions : []));
+  protected readonly settings = resource({
+    params: () => this.text().trim() || undefined,
+    loader: async ({ params: text, abortSignal }) => {
+      await pause(abortSignal);
+      return (await this.offered.findSettings(text)).slice(0, OTHERS_MAX);
+    },
+    defaultValue: [],
+  });
   protected readonly pageOf = pageOf;
 
   protected key(event: KeyboardEvent): void {
@@ -96,8 +111,9 @@ export class SearchBox {
   }
 
   protected async open({ option }: MatAutocompleteSelectedEvent): Promise<void> {
-    const { link, query } = option.value as { link: unknown[]; query?: Params };
+    const { link, query, href } = option.value as { link: unknown[]; query?: Params; href?: string };
     this.text.set('');
+    if (href) return location.assign(href);
     await this.router.navigate(link, { queryParams: query });
     this.box().nativeElement.blur();
   }

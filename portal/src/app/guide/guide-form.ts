@@ -54,6 +54,7 @@ import { latest } from '../ui/latest';
                   [path]="places().get(one)!"
                   [isList]="!!one.question['entry-of']"
                   [isGuided]="!!one.question.guided"
+                  [taken]="one.taken"
                   [told]="told(one)"
                   [typed]="typed"
                   isInGuide

@@ -7,6 +7,7 @@ import { Transactions } from '../api/transactions';
 import { Basket } from '../api/basket';
 import { Mistake } from '../form/mistakes';
 import { Field, layout, putAt } from '../model/fields';
+import { firstFree, valuesAt } from '../model/free';
 import {
   allocating,
   Answers,
@@ -25,7 +26,7 @@ import {
 } from '../model/guide';
 import { sameAs } from '../model/mending';
 import { inSentence, label, titleOf } from '../model/names';
-import { contains, descend, entryOf, formatPath, isEntry, keyBelow, parsePath, Path, schemaPath } from '../model/path';
+import { contains, descend, entryOf, formatPath, isEntry, keyBelow, objectAround, parsePath, Path, schemaPath } from '../model/path';
 import { Guide, keysOf, Question, Schema } from '../model/schema';
 import { inWords } from '../ui/violation-note';
 import { Trials } from '../api/trials';
@@ -40,6 +41,8 @@ export interface Asked {
   /** Its key is the name of the question. */
   field: Field;
   first: string;
+  /** The values at its `not-in`. */
+  taken?: string[];
 }
 
 /** A guide at one place of a target. */
@@ -85,7 +88,18 @@ export class Guides {
           ? Promise.resolve(ofOptions(question))
           : this.ofList(question, target, parent),
     );
-    return { target, list, parent, guide, leaves, asked: await Promise.all(asked) };
+    const free = asked.map(async one => this.avoidingTaken(await one, target, parent));
+    return { target, list, parent, guide, leaves, asked: await Promise.all(free) };
+  }
+
+  private async avoidingTaken(asked: Asked, target: string, parent: Path): Promise<Asked> {
+    if (!asked.question['not-in']) return asked;
+    const leaves = placeOf(asked.question['not-in'], parent);
+    const around = objectAround(leaves);
+    const fields = keyBelow(around, leaves);
+    const node = await this.configurations.find(target, around, { fields, content: 'config', ...this.basket.view() });
+    const taken = valuesAt(node, fields.split('/'));
+    return { ...asked, taken, first: firstFree(asked.first, taken) };
   }
 
   private async leaf(target: string, path: Path): Promise<Field> {
@@ -170,7 +184,7 @@ export class Guides {
     const { entries: all, allocations } = entriesOf(guide, parent, answers, leaves);
     const isThere = await Promise.all(all.map(({ path }) => isEntry(path) && !contains(path, parent) && this.exists(target, path)));
     const taken = all.find((one, index) => isThere[index] && one.namedBy);
-    if (taken) return { mistakes: [takenAlready(taken)], violations: [] };
+    if (taken) return { mistakes: [takenAlready(taken, guide)], violations: [] };
 
     const made = all.filter((_, index) => !isThere[index]);
     const creating = () => made.map(one => operationOf(one, target, parent));
@@ -191,9 +205,10 @@ export class Guides {
   }
 
   private async wrongAnswers({ target, parent, asked, leaves }: Prepared, answers: Answers): Promise<Mistake[]> {
-    const found = asked.map(async ({ question, field }) => {
+    const found = asked.map(async ({ question, field, taken }) => {
       const [key, answer] = [question.name, answers[question.name]];
       if (answer && question.several) return wrongNames(key, namesOf(answer), leaves.get(question.path!)!.schema);
+      if (field.schema['x-yang-leafref'] && taken?.includes(answer)) return [{ key, message: `${answer} is in use. Choose a free one.` }];
       const lacking = namesIn(question.path ?? '').find(name => !answers[name]);
       if (answer && answer !== question.default && lacking) {
         return [{ key: lacking, message: `Fill this in, or clear \u201c${field.schema.title}\u201d.` }];
@@ -256,11 +271,15 @@ function wrongNames(key: string, names: string[], schema: Schema): Mistake[] {
   });
 }
 
-function takenAlready({ path, namedBy }: Made): Mistake {
+/** Where a choice has led to the question, another choice is a way on, too. */
+function takenAlready({ path, namedBy }: Made, guide: Guide): Mistake {
+  const condition = guide.question.find(({ name }) => name === namedBy)?.['only-if'];
+  const choice = guide.question.find(({ name, option }) => option && condition?.startsWith(`${name}=`));
+  const advice = choice ? `Change \u201c${choice.title ?? label(choice.name)}\u201d, or choose another name.` : 'Choose another name.';
   const { name, keys } = path.at(-1)!;
   return {
     key: namedBy!,
-    message: `The ${inSentence(label(name))} ${Object.values(keys).join(', ')} exists already. Choose another name.`,
+    message: `The ${inSentence(label(name))} ${Object.values(keys).join(', ')} exists already. ${advice}`,
   };
 }
 

@@ -1,7 +1,7 @@
 import { afterNextRender, Component, computed, inject, input, signal } from '@angular/core';
 import { form, FormField, FormRoot, pattern, required } from '@angular/forms/signals';
 import { ModelId } from '../api/schemas';
-import { SYSTEM, TARGET_NAME, TARGETS } from '../api/targets';
+import { SYSTEM, TARGET_NAME, TARGETS, Targets } from '../api/targets';
 import { Basket } from '../api/basket';
 import { inSentence } from '../model/names';
 import { entryOf, formatPath } from '../model/path';
@@ -58,6 +58,7 @@ import { ProblemNote } from '../ui/problem-note';
 })
 export class TargetStep {
   private readonly basket = inject(Basket);
+  private readonly targets = inject(Targets);
   readonly model = input.required<ModelId>();
   /** What a target of the model is called. */
   readonly kind = input.required<string>();
@@ -83,8 +84,9 @@ export class TargetStep {
   private async add(name: string): Promise<void> {
     const [{ model, version }, adapter] = [this.model(), this.adapter()];
     const value = { model, version, ...(adapter ? { connection: { adapter } } : {}) };
-    await this.attempt.run(() =>
-      this.basket.add([{ operation: 'create', target: SYSTEM, path: formatPath(entryOf(TARGETS, ['name'], { name })), value }]),
-    );
+    await this.attempt.run(async () => {
+      await this.targets.requireFree(name);
+      await this.basket.add([{ operation: 'create', target: SYSTEM, path: formatPath(entryOf(TARGETS, ['name'], { name })), value }]);
+    });
   }
 }

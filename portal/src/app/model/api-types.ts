@@ -9,3 +9,6 @@ export type Operation = components['schemas']['Operation'];
 export type Hit = paths['/api/v1/search']['get']['responses'][200]['content']['application/json']['results'][number];
 export type Alarm = components['schemas']['Alarm'];
 export type AlarmList = paths['/api/v1/alarms']['get']['responses'][200]['content']['application/json'];
+
+/** What a change would do at a system behind a backend. */
+export type Preview = components['schemas']['ApiPreview'];

@@ -1,10 +1,10 @@
-import { titleOf } from './names';
+import { pluralOf, titleOf } from './names';
 import { isRequired, keysOf, members, Schema } from './schema';
 
 type Node = Record<string, unknown>;
 
 /**
- * An entry as the beginning of another one in its list: without its keys, and without the values that may be used only once.
+ * An entry as the beginning of another one in its list: without its keys and secrets, and without the values that may be used only once.
  *
  * @param list with the members of the lists in the entry
  * @returns also the names of what was left out
@@ -18,14 +18,17 @@ export function copyOf(entry: Node, list: Schema): { node: Node; leftOut: string
     const kept = { ...node };
     for (const [name, member] of members(schema).filter(([one]) => one in node)) {
       const below = [...way, name];
-      if (member['x-yang-kind'] === 'list') {
+      if (list['x-hint']?.['copy-without']?.includes(below.join('/'))) {
+        leftOut.add(member['x-yang-kind'] === 'list' ? pluralOf(name, member) : titleOf(name, member));
+        kept[name] = undefined;
+      } else if (member['x-yang-kind'] === 'list') {
         const entries = (node[name] as Node[]).flatMap(inner => copy(inner, member, below) ?? []);
         kept[name] = entries.length ? entries : undefined;
       } else if (member['x-yang-kind'] === 'container') {
         kept[name] = copy(node[name] as Node, member, below);
       } else if (!way.length && keysOf(list).includes(name)) {
         kept[name] = undefined;
-      } else if (unique.includes(below.join('/')) || isUsedOnce(member, below, list)) {
+      } else if (member['x-yang-secret'] || unique.includes(below.join('/')) || isUsedOnce(member, below, list)) {
         leftOut.add(titleOf(name, member));
         const isOptional = way.length > 0 && (schema['x-yang-kind'] === 'list' || schema['x-yang-presence']);
         if (isOptional && (isRequired(schema, name) || keysOf(schema).includes(name))) return undefined;

@@ -3,6 +3,7 @@ import { describe, it } from 'node:test';
 import type { Operation } from './api-types';
 import { copyOf } from './copy';
 import { Field } from './fields';
+import { firstFree } from './free';
 import { answersOfKeys, entriesOf, hostOf, suggestion } from './guide';
 import { listNames } from './names';
 import { formatPath, parsePath } from './path';
@@ -40,6 +41,15 @@ describe('a guide', () => {
     assert.deepEqual([answers['p-list-1'], answers['p-list-2'], answers['p-key-2']], ['small_room', 'floor', '/small-room/floor']);
   });
 
+  it('counts a default up to a free value', () => {
+    assert.equal(firstFree('010203', []), '010203');
+    assert.equal(firstFree('010203', ['010203', '10204']), '010205');
+    assert.equal(firstFree('main', ['main']), '');
+    assert.equal(firstFree('10.250.0.0/16', ['10.250.3.0/24', '2001:db8::/32']), '10.251.0.0/16');
+    assert.equal(firstFree('10.250.0.0/16', ['10.128.0.0/9']), '10.0.0.0/16');
+    assert.equal(firstFree('10.250.0.0/16', ['10.0.0.0/8']), '');
+  });
+
   it('knows the host of a registry', () => assert.equal(hostOf('oci://registry.example.org/charts'), 'registry.example.org:443'));
 });
 
@@ -60,6 +70,17 @@ describe('a copy', () => {
     const { node, leftOut } = copyOf({ name: 'a', code: 1, door: 2, slot: 3, range: 4, plug: [{ ip: 'x' }] }, room);
     assert.deepEqual(node, { slot: 3, range: 4 });
     assert.deepEqual(leftOut, ['Code', 'Door', 'IP']);
+  });
+
+  it('has no secret, and nothing that the hint of its own list names', () => {
+    const lock: Schema = {
+      'x-yang-kind': 'list',
+      'x-hint': { 'copy-without': ['code'] },
+      items: { properties: { code: leaf(), pin: { 'x-yang-secret': true } } },
+    };
+    const entry = { code: 1, pin: '(secret)' };
+    assert.deepEqual(copyOf(entry, lock), { node: {}, leftOut: ['Code', 'Pin'] });
+    assert.deepEqual(copyOf({ lock: [entry] }, { items: { properties: { lock } } }).node, { lock: [{ code: 1 }] });
   });
 });
 

@@ -58,7 +58,7 @@ export function leavesOf(guide: Guide): { path: string; value: string; question?
 
 export function isAsked(question: Question, answers: Answers): boolean {
   const [name, value] = question['only-if']?.split('=') ?? [];
-  return !name || (value === undefined ? !!answers[name] : answers[name] === value);
+  return !name || (value === undefined ? !!answers[name] : (answers[name] ?? '') === value);
 }
 
 /** The names in the answer to a question that takes several. */
@@ -100,6 +100,7 @@ export function entriesOf(
   const allocations: Allocation[] = [];
   for (const { path, value, question } of leavesOf(guide)) {
     if (question && !isAsked(question, all)) continue;
+    if (!question && guide.question.some(one => one.path === path && all[one.name])) continue;
     const { schema } = fields.get(path)!;
     const free = question && !all[question.name] ? schema['x-hint']?.['next-free'] : undefined;
     const used = namesIn(free ? path : path + value);

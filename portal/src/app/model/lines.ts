@@ -1,5 +1,5 @@
 import { titleOf, withoutModule } from './names';
-import { members, Schema } from './schema';
+import { keysOf, members, Schema } from './schema';
 import { shown } from './values';
 
 export interface Line {
@@ -12,7 +12,7 @@ export interface Line {
 export function linesOf(value: unknown, schema: Schema = {}, name = ''): Line[] {
   if (value === undefined) return [];
   if (Array.isArray(value) && value.some(isObject)) {
-    return value.flatMap(item => linesOfEntry(item as Record<string, unknown>, schema.items ?? schema, name));
+    return value.flatMap(item => linesOfEntry(item as Record<string, unknown>, schema, name));
   }
   if (isObject(value)) {
     const lines = linesOfMembers(Object.entries(value), schema, name);
@@ -21,10 +21,11 @@ export function linesOf(value: unknown, schema: Schema = {}, name = ''): Line[] 
   return [{ name, text: shown(value, schema) || 'set' }];
 }
 
-/** An entry is called by its first value, which is a key. */
-function linesOfEntry(entry: Record<string, unknown>, schema: Schema | undefined, list: string): Line[] {
-  const [[, key], ...others] = Object.entries(entry);
-  const lines = linesOfMembers(others, schema, `${list} ${key}`);
+/** An entry is called by its first key; without a schema, by its name or its first value. */
+function linesOfEntry(entry: Record<string, unknown>, schema: Schema, list: string): Line[] {
+  const first = [...keysOf(schema), 'name'].find(name => name in entry) ?? Object.keys(entry)[0];
+  const { [first]: key, ...others } = entry;
+  const lines = linesOfMembers(Object.entries(others), schema, `${list} ${key}`);
   return lines.length ? lines : [{ name: list, text: String(key) }];
 }
 

@@ -26,6 +26,7 @@ export function plural(name: string): string {
   const text = label(name);
   if (/[^s]s$/i.test(text) || /\d$/.test(text)) return text;
   if (/[^aeiou]y$/i.test(text)) return text.slice(0, -1) + 'ies';
+  if (/[ae]lf$/i.test(text)) return text.slice(0, -1) + 'ves';
   return text + (/(s|x|z|ch|sh)$/i.test(text) ? 'es' : 's');
 }
 

@@ -42,3 +42,11 @@ export function named(target: string, path: Path, schema?: Schema): Named {
     schema: node,
   };
 }
+
+/** What has a reference. An entry whose only key is the reference is a mere membership, so the object around it is named. */
+export function referrer(target: string, reference: Path): Named {
+  const entry = objectAround(reference);
+  const around = objectAround(entry.slice(0, -1));
+  const isMembership = around.length > 0 && Object.keys(entry.at(-1)!.keys).join() === reference.at(-1)!.name;
+  return named(target, isMembership ? around : reference);
+}

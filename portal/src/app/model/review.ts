@@ -1,4 +1,4 @@
-import type { Edit } from './api-types';
+import type { Edit, Preview } from './api-types';
 import { linesOf } from './lines';
 import { pluralOf, titleOf } from './names';
 import { Named } from './objects';
@@ -50,4 +50,14 @@ export function groupsOf(rows: Row[]): RowGroup[] {
 
 function listName({ name, keys }: Named['object'][number], schema?: Schema): string {
   return Object.keys(keys).length ? pluralOf(name, schema) : titleOf(name);
+}
+
+/** What backends would refuse. They go by the committed allow-lists, so a refusal of what these edits allow does not count. */
+export function refusalsOf(previews: Preview[], edits: Edit[]): Preview[] {
+  const isAllowed = ({ target, text }: Preview) => {
+    const value = text.match(/(\S+) is not allowed: .*adapter-access/)?.[1];
+    const lists = edits.filter(edit => edit.path.startsWith(`/system/targets/target[name=${target}]/adapter-access`));
+    return lists.some(({ after }) => value && JSON.stringify(after)?.includes(`"${value}"`));
+  };
+  return previews.filter(preview => preview.outcome === 'refused' && !isAllowed(preview));
 }

@@ -20,6 +20,7 @@ export interface Question {
   description?: string;
   section?: string;
   default?: string;
+  'not-in'?: string;
   required?: boolean;
   'only-if'?: string;
   several?: boolean;
@@ -51,6 +52,8 @@ export interface Hint {
   right?: string;
   /** The list whose entries a new one can begin from. */
   template?: string;
+  /** What a duplicate of an entry leaves out. */
+  'copy-without'?: string[];
   guide?: Guide;
   /** Of a container of state: the checks that it reports. */
   check?: { name: string; title: string }[];

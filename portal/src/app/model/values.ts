@@ -139,7 +139,13 @@ export function shown(value: unknown, schema: Schema): string {
   if (typeof value === 'boolean') return value ? 'Yes' : 'No';
   if (schema.enum) return enumText(String(value));
   const text = schema['x-yang-base'] ? withoutModule(String(value)) : toText(value);
-  return withUnit(text, schema['x-yang-units']);
+  return schema['x-hint']?.['units-of'] ? boundText(text, schema['x-yang-units']) : withUnit(text, schema['x-yang-units']);
+}
+
+/** A bound is stored as a decimal, and only a form knows its unit: 50000000.0 is 50M, as it was typed. */
+function boundText(text: string, unit?: string): string {
+  const whole = text.replace(/\.0+$/, '');
+  return !unit && /^\d{3,11}0000$/.test(whole) ? scaled(Number(whole)).join('') : withUnit(whole, unit);
 }
 
 /** A name of an enumeration as words, unless it is a code such as `802.1Q`. */
@@ -172,11 +178,15 @@ export function unscaled(text: string, schema: Schema): string {
 function withUnit(text: string, unit = ''): string {
   const [, short, isScaled] = SHORT.find(([pattern]) => pattern.test(unit)) ?? [undefined, unit, false];
   if (!isScaled || !/^\d{1,15}$/.test(text)) return `${text} ${short}`.trim();
-  let value = Number(text);
+  return scaled(Number(text)).join(' ') + short;
+}
+
+function scaled(whole: number): [number, string] {
+  let value = whole;
   let step = 0;
   while (value >= 1000 && value % 10 === 0 && step < STEPS.length - 1) {
     value /= 1000;
     step++;
   }
-  return `${value} ${STEPS[step]}${short}`;
+  return [value, STEPS[step]];
 }

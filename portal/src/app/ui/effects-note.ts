@@ -14,27 +14,7 @@ import { Effect } from '../api/change-sets';
       }
     </ul>
   `,
-  styles: `
-    :host {
-      display: grid;
-      gap: 8px;
-      margin-top: 16px;
-      padding: 14px 18px;
-      border: 1px solid var(--bad);
-      border-radius: var(--radius);
-      background: var(--bad-soft);
-    }
-    h2 {
-      color: var(--bad);
-    }
-    ul {
-      display: grid;
-      gap: 4px;
-      max-height: 40vh;
-      overflow: auto;
-      overflow-wrap: anywhere;
-    }
-  `,
+  styleUrl: './warning-note.scss',
   host: { role: 'alert' },
 })
 export class EffectsNote {

@@ -5,6 +5,7 @@ import { Events } from '../../api/events';
 import { Conflict, Problem } from '../../api/problem';
 import { Basket } from '../../api/basket';
 import { findingsOf } from '../../model/objections';
+import { refusalsOf } from '../../model/review';
 import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { CommandCard } from '../../ui/command-card';
@@ -16,6 +17,7 @@ import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
+import { RefusalsNote } from '../../ui/refusals-note';
 import { renewal } from '../../ui/renewal';
 import { ViolationNote } from '../../ui/violation-note';
 import { ConflictNote } from './conflict-note';
@@ -24,7 +26,7 @@ import { ObjectionNote } from './objection-note';
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RouterLink, ViolationNote],
+  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })
@@ -42,6 +44,7 @@ export class ChangesPage {
   /** The page stays as it is while the changes are checked again. */
   protected readonly shown = latest(this.review, this.basket.id);
   protected readonly edits = computed(() => this.shown()?.edits ?? []);
+  protected readonly refusals = computed(() => refusalsOf(this.shown()?.previews ?? [], this.edits()));
   private readonly table = viewChild(EditsTable);
   /** What the history says where nobody says why. */
   protected readonly summary = computed(() => {

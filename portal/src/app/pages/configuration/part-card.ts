@@ -1,6 +1,7 @@
 import { Component, computed, input, signal } from '@angular/core';
+import { SYSTEM } from '../../api/targets';
 import { Part, valueAt } from '../../model/fields';
-import { brief, titleOf } from '../../model/names';
+import { brief, label, titleOf } from '../../model/names';
 import { descend, Path } from '../../model/path';
 import { isState } from '../../model/schema';
 import { SetBy } from '../../ui/set-by';
@@ -56,8 +57,9 @@ export class PartCard {
     this.asked.update(asked => (asked === key ? '' : key));
   }
 
-  /** `connection/retry` is "Connection, retry". */
+  /** `connection/retry` is "Connection / Retry". All of the server's own settings are in `system`, which says nothing. */
   protected name(key: string): string {
-    return titleOf(key.split('/').join(' '), this.part().schema);
+    const way = this.target() === SYSTEM ? key.replace(/^system\//, '') : key;
+    return this.part().schema.title ?? way.split('/').map(label).join(' / ');
   }
 }

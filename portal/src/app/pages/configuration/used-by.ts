@@ -1,7 +1,7 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { Configurations } from '../../api/configurations';
 import { Basket } from '../../api/basket';
-import { named } from '../../model/objects';
+import { referrer } from '../../model/objects';
 import { parsePath, Path } from '../../model/path';
 import { PlaceLink } from '../../ui/place-link';
 
@@ -36,6 +36,6 @@ export class UsedBy {
     loader: ({ params: { target, path, view }, abortSignal }) => this.api.users(target, path, view, abortSignal),
   });
   protected readonly users = computed(() =>
-    (this.references.hasValue() ? this.references.value() : []).map(reference => ({ target: reference.target, ...named(reference.target, parsePath(reference.path)) })),
+    (this.references.hasValue() ? this.references.value() : []).map(reference => ({ target: reference.target, ...referrer(reference.target, parsePath(reference.path)) })),
   );
 }

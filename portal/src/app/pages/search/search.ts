@@ -24,7 +24,12 @@ const CHANGES_MAX = 20;
       <section class="card">
         <h2>Pages</h2>
         <ul>
-          @for (page of pages(); track $index) { <li><a [routerLink]="page.link" [queryParams]="page.query">{{ page.name }}</a><span class="soft small">{{ page.about }}</span></li> }
+          @for (page of pages(); track $index) {
+            <li>
+              @if (page.href) { <a [href]="page.href">{{ page.name }}</a> } @else { <a [routerLink]="page.link" [queryParams]="page.query">{{ page.name }}</a> }
+              <span class="soft small">{{ page.about }}</span>
+            </li>
+          }
         </ul>
       </section>
     }
@@ -69,7 +74,8 @@ export class SearchPage {
   private readonly transactions = inject(Transactions);
   private readonly offered = inject(Pages);
   readonly q = input('');
-  protected readonly pages = computed(() => this.offered.find(this.q() ?? ''));
+  private readonly settings = resource({ params: () => this.q() || undefined, loader: ({ params }) => this.offered.findSettings(params), defaultValue: [] });
+  protected readonly pages = computed(() => [...this.offered.find(this.q() ?? ''), ...this.settings.value()]);
   protected readonly commented = resource({
     params: () => this.q() || undefined,
     loader: ({ params: comment, abortSignal }) => this.transactions.list({ comment, limit: CHANGES_MAX }, abortSignal),

@@ -1,5 +1,6 @@
 import { Component } from '@angular/core';
 import { RouterLink } from '@angular/router';
+import { MANUAL } from '../../api/manual';
 
 /** What concerns the server as a whole: a copy of all that it keeps, and its own settings. */
 @Component({
@@ -31,6 +32,15 @@ import { RouterLink } from '@angular/router';
         <a class="button" routerLink="/targets/system" [queryParams]="{ path: '/system/hints/hint' }">Look</a>
       </section>
       <section class="card">
+        <h2>Manual</h2>
+        <p>Its reference lists the settings that the server reads at its start.</p>
+        @if (manual) {
+          <a class="button" [href]="manual">Read the manual</a>
+        } @else {
+          <p class="soft">This server has no manual. In a checkout, <code>./trimtab manual</code> builds it, and the settings are in <code>docs/reference/settings.md</code>.</p>
+        }
+      </section>
+      <section class="card">
         <h2>API</h2>
         <p>Whatever the portal does, programs can do too.</p>
         <a class="button" href="/openapi/ui/">Read the documents</a>
@@ -42,4 +52,6 @@ import { RouterLink } from '@angular/router';
     section { display: grid; align-content: start; justify-items: start; gap: 8px; }
   `,
 })
-export class ServerPage {}
+export class ServerPage {
+  protected readonly manual = MANUAL;
+}

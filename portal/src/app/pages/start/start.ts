@@ -77,7 +77,7 @@ export class StartPage {
   });
   protected readonly kinds = computed(() => {
     const names = this.names.hasValue() ? this.names.value() : undefined;
-    const kinds = Map.groupBy(this.shown()?.entries ?? [], target => names?.get(modelOf(target)) ?? `Targets of ${target.model}`);
+    const kinds = Map.groupBy(this.shown()?.entries ?? [], target => names?.get(modelOf(target)) ?? `Targets with the model \u201c${target.model}\u201d`);
     return [...kinds].map(([name, targets]) => ({ name, targets }));
   });
 

@@ -105,6 +105,7 @@ export class NewTarget {
 
   private async add(answers: Answers): Promise<void> {
     await this.attempt.run(async () => {
+      await this.targets.requireFree(answers.name);
       await this.basket.add([creating(answers), ...(await this.copied(answers.name))]);
       await this.router.navigate(['/changes']);
     });
