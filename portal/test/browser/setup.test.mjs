@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, afterEach, before, it } from 'node:test';
 import { look } from './accessibility.mjs';
 import { Backend } from './backend.mjs';
-import { Portal } from './server.mjs';
+import { discard, Portal } from './server.mjs';
 
 const CLICKS_MAX = 30;
 const [K, OPC] = ['465b5ce8b199b49faa5f0a2ee238a6bc', 'cd63cb71954a9f4e48a5994e37a02baf'];
@@ -176,12 +176,6 @@ async function add(page) {
   await page.getByText('changed by you, not committed').waitFor();
 }
 
-async function discard(page) {
-  await press(page, 'Discard all');
-  await press(page, 'Discard');
-  await page.getByText('Nothing is changed').waitFor();
-}
-
 it('proposes free values for another slice, and says what the core would refuse', async () => {
   const page = await portal.signedIn('targets/acme/guide?path=/site[site-id=berlin]/slice');
   assert.equal(await page.getByLabel('Differentiator').inputValue(), '010204');
@@ -265,6 +259,13 @@ it('says that the name of a target is taken, and finds settings of every kind', 
   }
   await page.getByRole('option', { name: 'Soak time' }).click();
   await page.waitForURL(/edge.*rollout-policy/);
+});
+
+it('offers first the path that ends in the typed word', async () => {
+  const page = await portal.signedIn('targets/system/new?path=/system/alarms/rule');
+  await page.locator('#field-path').fill('slice/mbr downlink');
+  await page.getByRole('option').first().getByText('/site/slice/mbr/downlink ').waitFor();
+  assert.doesNotMatch(await page.getByRole('option').first().innerText(), /burst/);
 });
 
 it('offers the same steps on the page of an empty enterprise, and names the answer that breaks a rule', async () => {

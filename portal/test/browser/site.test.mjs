@@ -55,3 +55,17 @@ it('shows an address as taken when somebody else takes it', async () => {
   await page.getByText('printer (reserved)').waitFor();
   await page.getByText('10.0.0.101 to 10.0.0.126').waitFor();
 });
+
+it('duplicates a site without its addresses', async () => {
+  const page = await portal.signedIn('targets/sites/new?path=/site&from=/site[name=berlin]');
+  await page.getByText(/^Not copied.*Prefixes/).waitFor();
+  await page.getByLabel(/^\s*Name\s*$/).fill('bonn');
+  await page.getByRole('button', { name: 'Add to changes' }).click();
+  await page.getByText('changed by you, not committed').waitFor();
+
+  const [{ id }] = (await portal.request('GET', '/api/v1/change-sets')).changeSets;
+  const { edits, violations } = await portal.request('GET', `/api/v1/change-sets/${id}/review`);
+  await portal.request('DELETE', `/api/v1/change-sets/${id}`);
+  assert.deepEqual(violations, []);
+  assert.doesNotMatch(JSON.stringify(edits), /"(ip|cidr|gateway)"/);
+});

@@ -76,7 +76,7 @@ export class CallNote {
   protected readonly protocol = computed(() => this.hint().calls?.protocol ?? (this.hint().calls?.['test-path'] ? 'http' : undefined));
   /** A kubeconfig can name the server. */
   protected readonly isReady = computed(() => !!this.text() || this.protocol() === 'kubernetes');
-  protected readonly about = computed(() => JSON.stringify([this.spot().typed, this.text(), this.missing()]));
+  protected readonly about = computed(() => JSON.stringify([this.spot().typed, this.text(), this.basket.changes()]));
 
   protected async allow(): Promise<void> {
     await this.attempt.run(async () => this.basket.add(await this.lists.adding([this.need()!])));

@@ -1,4 +1,4 @@
-import { Component, computed, inject, input, resource } from '@angular/core';
+import { Component, computed, effect, inject, input, resource } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Configurations } from '../api/configurations';
 import { ModelId, Schemas } from '../api/schemas';
@@ -45,7 +45,7 @@ interface Step {
       @if (current()?.guide; as guide) {
         <h2>{{ guide.title }}</h2>
         <p class="soft">{{ guide.description }}</p>
-        <tt-guide-form [target]="setup.target" [list]="guide.list" [action]="isLast() ? 'Review' : 'Next'" (done)="next()">
+        <tt-guide-form [target]="setup.target" [list]="guide.list" [action]="isLast() ? 'Review' : 'Next'">
           @if (basket.count()) {
             <a class="button plain" routerLink="/changes">Stop here and review</a>
           }
@@ -101,8 +101,13 @@ export class SetupSteps {
   protected readonly current = computed(() => this.shown()?.steps.find(step => !step.made));
   protected readonly isLast = computed(() => this.current() === this.shown()?.steps.at(-1));
 
-  /** The other steps follow from the changes. */
-  protected next(): void {
-    if (this.isLast()) void this.router.navigate(['/changes']);
+  constructor() {
+    // Not on the form's `done`: an event may tell of its changes first, and then the form is gone.
+    let wasLast = false;
+    effect(() => {
+      if (!this.shown()) return;
+      if (wasLast && !this.current() && this.basket.count()) void this.router.navigate(['/changes']);
+      wasLast = this.isLast();
+    });
   }
 }
