@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Migrated;
@@ -10,6 +11,7 @@ import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
@@ -37,9 +39,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +74,43 @@ final class Rollback {
         var rollback = new Rollback(transaction, targets);
         transaction.targets().forEach(rollback::undo);
         return rollback;
+    }
+
+    /** A target that the undo removes takes its configuration with it. What later transactions have put there becomes a conflict. */
+    void protectRemovedTargets() {
+        Set<Path> deleted = operations.stream()
+                .filter(operation -> operation instanceof Operation.Delete
+                        && operation.target().equals(TargetId.SYSTEM))
+                .map(Operation::path)
+                .collect(Collectors.toSet());
+        if (deleted.isEmpty() || !conflicts.isEmpty()) {
+            return;
+        }
+        Predicate<TargetId> isRemoved = target -> !target.equals(TargetId.SYSTEM)
+                && Stream.iterate(TargetCatalog.entry(target), path -> !path.isRoot(), Path::parent)
+                        .anyMatch(deleted::contains);
+        targets.requireLoaded(isRemoved);
+        for (TargetView view : targets.all()) {
+            TargetSnapshot present = view.snapshot();
+            if (isRemoved.test(present.target())) {
+                expected.putIfAbsent(present.target(), present.revision());
+                if (hasLaterConfiguration(present)) {
+                    conflicts.add(new Place(present.target(), Path.ROOT));
+                }
+            }
+        }
+    }
+
+    private boolean hasLaterConfiguration(TargetSnapshot present) {
+        if (present.transaction() <= transaction.index()) {
+            return false;
+        }
+        TargetChange own = transaction.targets().get(present.target());
+        List<Edit> back = own == null ? List.of() : TreeEdits.reverse(own.edits());
+        return TreeEdits.applied(present.intended(), present.model(), back)
+                .readNode(YangInstanceIdentifier.of())
+                .filter(rest -> !((ContainerNode) rest).isEmpty())
+                .isPresent();
     }
 
     /** Notes at the backends' refusals of a transaction which one has undone it. The undo stands also if the note fails. */

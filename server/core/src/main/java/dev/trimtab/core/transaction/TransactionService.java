@@ -487,6 +487,7 @@ public final class TransactionService implements AutoCloseable {
             throw History.notFound(index).asException();
         }
         Rollback rollback = Rollback.of(transaction, targets);
+        rollback.protectRemovedTargets();
         Command command = rollback.command(request);
         if (transaction.targets().keySet().stream().anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)

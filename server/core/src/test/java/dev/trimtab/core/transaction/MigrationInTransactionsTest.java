@@ -4,6 +4,7 @@ import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimtab.core.authz.Action;
@@ -226,6 +227,28 @@ class MigrationInTransactionsTest {
         server.service().rollBack(ADMIN, index, "", false);
 
         assertThat(config()).contains("red");
+    }
+
+    @Test
+    void rollbackThatRemovesATargetWaitsForWhatCameLater() {
+        var second = new TargetId("u");
+        long added = commit(update(
+                        TargetId.SYSTEM, "/system/targets/target[name=u]", "{\"model\":\"m\",\"version\":\"1.0.0\"}"))
+                .index();
+
+        assertRemovedOnlyWithoutLaterChange(second, added);
+        assertRemovedOnlyWithoutLaterChange(TARGET, added - 1); // the first target, added with a configuration
+    }
+
+    private void assertRemovedOnlyWithoutLaterChange(TargetId target, long added) {
+        long later = commit(update(target, "/box[name=later]/size", "1")).index();
+
+        assertThatThrownBy(() -> server.service().rollBack(ADMIN, added, "", false))
+                .hasMessageContaining("target " + target + " has changed since");
+
+        server.service().rollBack(ADMIN, later, "", false);
+        server.service().rollBack(ADMIN, added, "", false);
+        assertThat(server.targets().find(target)).isEmpty();
     }
 
     @Test
