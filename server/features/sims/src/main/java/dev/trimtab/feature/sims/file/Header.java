@@ -21,7 +21,7 @@ final class Header {
 
     private static final Pattern ENCRYPTED = Pattern.compile("(e|enc|encrypted)(k|ki|opc?)|(k|ki|opc?)(enc|encrypted)");
 
-    /** What a spreadsheet writes for a formula that has failed, in any language: #REF!, #NAME?, #N/A, #NV. */
+    /** What a spreadsheet writes for a formula that has failed, such as #REF!, #NAME?, #N/A, #NV. */
     private static final Pattern FORMULA_ERROR = Pattern.compile("#([\\p{Lu}/0]+[!?]|N/?[ADV])");
 
     private final SimFile file;
@@ -78,7 +78,11 @@ final class Header {
     /** Takes in a row, unless it is empty or a comment. */
     void row(int line, List<String> cells) {
         int used = used(cells);
-        if (used == 0 || isComment(cells.getFirst())) {
+        if (used == 0) {
+            return;
+        }
+        if (isComment(cells.getFirst())) {
+            file.note("Rows that begin with # are skipped as comments.");
             return;
         }
         if (cells.size() < width || used > width) {

@@ -194,6 +194,14 @@ final class SimFileTest {
     }
 
     @Test
+    void skippedRowsAreNoted() {
+        SimFile file = read("IMSI,KI,OPC\n$IMSI,$K,$OPC\n#¡REF!,$K,$OPC");
+
+        assertThat(file.cards()).hasSize(1);
+        assertThat(file.notes()).contains("Rows that begin with # are skipped as comments.");
+    }
+
+    @Test
     void failedFormulaIsNoComment() {
         assertThat(faults(read("IMSI,KI,OPC\n#NOTE\n#REF!,$K,$OPC\n#N/A,$K,$OPC")))
                 .extracting(fault -> fault.substring(0, 12))
