@@ -6,6 +6,7 @@ import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.text.Outline;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
@@ -49,12 +50,7 @@ final class ModelsShowCommand implements Callable<Integer> {
     }
 
     private String newest(ApiClient api) {
-        return api.send(ApiRequest.get("/api/v1/models"))
-                .body()
-                .path("models")
-                .valueStream()
-                .filter(model -> model.path("name").asText().equals(name))
-                .map(model -> model.path("version").asText())
+        return Names.MODEL_VERSIONS.read(api, "", name).stream()
                 .max(Comparator.comparing(ModelsShowCommand::numbers, Arrays::compare))
                 .orElseThrow(() -> new WrongInputException("there is no model '" + name + "'"));
     }
