@@ -73,15 +73,24 @@ final class SubscriptionStream {
 
     /** STREAM: the present values, the sync response, then changes and samples; without end, but for a range of the history. */
     void follow() throws InterruptedException {
-        begin();
-        startSamplers();
-        long sequence = targets.since();
+        past.awaitStart();
+        try (ChangeFeed.Cursor cursor =
+                reads.feed().open()) { // first, so that nothing is dropped while values are sent
+            begin(cursor);
+            startSamplers();
+            follow(cursor);
+        }
+    }
+
+    private void follow(ChangeFeed.Cursor cursor) throws InterruptedException {
         while (clock.instant().isBefore(plan.start().end())
-                || sequence < reads.feed().last()) {
+                || cursor.position() < reads.feed().last()) {
             outbox.idle();
-            switch (reads.feed().after(sequence, untilDue())) {
+            switch (cursor.next(untilDue())) {
                 case ChangeFeed.Batch.Changes(List<Change> changes) -> {
-                    sequence = changes.isEmpty() ? sequence : changes.getLast().sequence();
+                    if (!changes.isEmpty()) {
+                        cursor.moveTo(changes.getLast().sequence());
+                    }
                     targets.recheck();
                     for (Change change : changes) {
                         if (!change.time().isBefore(plan.start().end())) {
@@ -104,9 +113,9 @@ final class SubscriptionStream {
     }
 
     /** A method of its own, so that the first views are not kept for as long as the stream lasts. */
-    private void begin() throws InterruptedException {
-        past.awaitStart();
+    private void begin(ChangeFeed.Cursor cursor) throws InterruptedException {
         List<VisibleTarget> present = targets.begin();
+        cursor.moveTo(targets.since());
         send(present);
         if (!plan.start().isHistory()) {
             present.forEach(target -> reported.sent(target.view()));

@@ -6,6 +6,7 @@ import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.store.TransactionLog;
+import dev.trimtab.core.target.ChangeFeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,6 @@ public final class EventReader implements AutoCloseable {
         boolean isOfOtherHistory = asked > newest || indexes.isSkipped(asked);
         this.isLost = isOfOtherHistory || asked < deleted;
         this.known = isOfOtherHistory ? newest : Math.max(asked, deleted);
-        this.status = new Status(sources, principal);
         this.reports = new Reports(sources.reads(), principal);
         this.alarms = new AlarmChanges(sources, principal);
         this.drafts = new Drafts(sources.changeSets(), principal);
@@ -57,8 +57,10 @@ public final class EventReader implements AutoCloseable {
         this.history = sources.history();
         this.principal = principal;
         this.log = new LogReader(sources, principal, indexes.plus(known, -Answers.WATCHED_MAX));
+        ChangeFeed.Cursor cursor = sources.reads().feed().open();
+        this.status = new Status(sources, principal, cursor);
         TransactionLog.Watch watch = sources.store().watch(news::call);
-        this.ends = List.of(watch::close, sources.reads().feed().watch(news::call), whenClosed);
+        this.ends = List.of(watch::close, cursor::close, sources.reads().feed().watch(news::call), whenClosed);
     }
 
     /** Index of the last transaction that was read, also if the principal may not see it: where another reader can go on. */

@@ -40,16 +40,17 @@ final class Status {
     private final Map<TargetId, String> targets = new HashMap<>();
     private final Map<ModelId, String> models = new HashMap<>();
     private final Set<TargetId> unsettled = new HashSet<>();
-    private long sequence;
+    private final ChangeFeed.Cursor cursor;
 
-    Status(EventSources sources, Principal principal) {
+    Status(EventSources sources, Principal principal, ChangeFeed.Cursor cursor) {
+        this.cursor = cursor;
         this.sources = sources;
         this.principal = principal;
     }
 
     /** Tells of every target and model that is not as it was told last. */
     void everything(List<Event> events) {
-        sequence = sources.reads().feed().last(); // before anything is looked at, so that no change is missed
+        cursor.moveTo(sources.reads().feed().last()); // before anything is looked at, so that no change is missed
         Set<TargetId> allTargets = new TreeSet<>(targets.keySet());
         allTargets.add(TargetId.SYSTEM);
         entries(TARGETS).forEach(entry -> allTargets.add(name(entry)));
@@ -62,14 +63,16 @@ final class Status {
 
     /** Tells what the feed has news of. */
     void news(List<Event> events) throws InterruptedException {
-        switch (sources.reads().feed().after(sequence, Duration.ZERO)) {
+        switch (cursor.next(Duration.ZERO)) {
             case ChangeFeed.Batch.Changes(var changes) -> {
                 var touched = new Touched(changes);
                 if (touched.everything()) {
                     everything(events);
                     return;
                 }
-                sequence = changes.isEmpty() ? sequence : changes.getLast().sequence();
+                if (!changes.isEmpty()) {
+                    cursor.moveTo(changes.getLast().sequence());
+                }
                 Set<TargetId> some = new HashSet<>(touched.targets());
                 some.addAll(unsettled);
                 some.forEach(target -> look(target, events));

@@ -83,6 +83,7 @@ final class SortedKeys {
         if (known != null && isSame(known.list().get(), list) && known.revision() == revision) {
             return known.keys();
         }
+        reads.feed().retain();
         long feed = reads.feed().last(); // before it is known that the snapshot is the present one, and so not newer
         List<NodeIdentifierWithPredicates> keys = known == null
                 ? sorted(at, list)

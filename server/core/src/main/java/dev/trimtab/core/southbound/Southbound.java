@@ -88,7 +88,6 @@ public final class Southbound implements Backends, AutoCloseable {
 
     private volatile Supervisor supervisor = new Supervisor();
     private volatile ApplyObserver observer = ApplyObserver.NONE;
-    private long seen;
     private volatile boolean closed;
 
     /** The controllers of one target's backends. */
@@ -148,8 +147,8 @@ public final class Southbound implements Backends, AutoCloseable {
         this.supervisor = supervisor;
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));
-        seen = targets.feed().last(); // before any reconciler reads a tree, so that none misses a change
-        shared.push(supervisor.start(new Dispatcher()));
+        shared.push(
+                supervisor.start(new Dispatcher())); // before any reconciler reads a tree, so that none misses a change
         initialSync.begin(configured().filter(this::drives).toList());
         releases.start(supervisor);
         targets.onSettings(this::follow);
@@ -420,6 +419,16 @@ public final class Southbound implements Backends, AutoCloseable {
 
     /** Hands each change to the reconcilers of its target. */
     private final class Dispatcher implements Controller {
+        private final ChangeFeed.Cursor cursor = targets.feed()
+                .open(change -> change.tree() == Change.Tree.INTENDED
+                        && (change.target().equals(TargetId.SYSTEM)
+                                || !targets.backends(change.target()).isEmpty()));
+
+        @Override
+        public void stop() {
+            cursor.close();
+        }
+
         @Override
         public String name() {
             return "change-dispatcher";
@@ -438,17 +447,17 @@ public final class Southbound implements Backends, AutoCloseable {
         @Override
         public void run(Context context) throws InterruptedException {
             while (!context.isStopping()) {
-                switch (targets.feed().after(seen, LOOK)) {
+                switch (cursor.next(LOOK)) {
                     case ChangeFeed.Batch.Changes(List<Change> changes) -> {
                         for (Change change : changes) {
                             hand(change);
-                            seen = change.sequence();
+                            cursor.moveTo(change.sequence());
                         }
                     }
                     case ChangeFeed.Batch.Lagged() -> {
                         long last = targets.feed().last();
                         tellOfMissedChanges();
-                        seen = last;
+                        cursor.moveTo(last);
                     }
                     case ChangeFeed.Batch.Closed() -> {
                         return;

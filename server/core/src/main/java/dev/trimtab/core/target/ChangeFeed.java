@@ -4,31 +4,37 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 
 /**
  * The newest changes of all targets in order, for followers that keep up with them.
  *
- * <p>Holds the last {@code capacity} changes, fewer where they take much of the heap: the tree before and after each is held with it,
- * and a list that its user orders shares nothing with the list before it. A publisher never waits for a follower: one that falls behind by more is told so
+ * <p>Holds the changes that a {@link Cursor} has yet to read: at most {@code capacity}, and fewer where they take much of the heap. Each holds
+ * the trees before and after it, which the garbage collector has to copy for as long as they are held. A publisher never waits for a follower: one that falls further behind is told so
  * and begins again from the present trees. Thread-safe.
  */
 public final class ChangeFeed {
     private static final int HEAP_SHARE = 32;
     private static final long OCTETS_LEAST = 32 << 20;
 
+    /** So many of the newest changes are held without a cursor. */
+    static final int RECENT = 64;
+
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition news = lock.newCondition();
+    private final Set<Cursor> cursors = new LinkedHashSet<>();
     private final int capacity;
     private final long octetsMax;
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private final ArrayDeque<Held> held = new ArrayDeque<>();
     private long octets;
     private long last;
+    private long retainedUntil;
     private boolean closed;
 
     private record Held(Change change, long octets) {}
@@ -66,10 +72,16 @@ public final class ChangeFeed {
             Change change = numbered.at(last + 1);
             last = change.sequence();
             hold(new Held(change, treeOctets + change.editOctets()));
-            while (held.size() > capacity || (octets > octetsMax && held.size() > 1)) {
+            long needed = last <= retainedUntil ? capacity : RECENT;
+            for (Cursor cursor : cursors) {
+                cursor.offer(change);
+                if (!cursor.isLagged()) {
+                    needed = Math.max(needed, last - cursor.position);
+                }
+            }
+            while (held.size() > Math.min(needed, capacity) || (octets > octetsMax && held.size() > 1)) {
                 octets -= held.removeFirst().octets();
             }
-            news.signalAll();
         } finally {
             lock.unlock();
         }
@@ -96,7 +108,7 @@ public final class ChangeFeed {
         lock.lock();
         try {
             closed = true;
-            news.signalAll();
+            cursors.forEach(cursor -> cursor.news.signal());
         } finally {
             lock.unlock();
         }
@@ -127,23 +139,97 @@ public final class ChangeFeed {
         record Closed() implements Batch {}
     }
 
-    /**
-     * Waits for changes after {@code sequence}.
-     *
-     * @throws InterruptedException when the follower's thread is interrupted
-     */
+    /** Holds the next {@code capacity} changes without a cursor, for a reader that may never come back. */
+    public void retain() {
+        locked(() -> retainedUntil = last + capacity);
+    }
+
+    /** Waits for changes after {@code sequence}. Without {@link #retain} only the newest few are held. */
     public Batch after(long sequence, Duration wait) throws InterruptedException {
-        lock.lockInterruptibly();
+        try (Cursor cursor = open()) {
+            cursor.moveTo(sequence);
+            return cursor.next(wait);
+        }
+    }
+
+    /** A cursor after the newest change. */
+    public Cursor open() {
+        return open(_ -> true);
+    }
+
+    /**
+     * A cursor that is not woken for some changes. It skips them unless it is behind.
+     *
+     * @param isWanted called by the publisher; must not block
+     */
+    public Cursor open(Predicate<Change> isWanted) {
+        var cursor = new Cursor(isWanted);
+        locked(() -> {
+            cursor.position = last;
+            cursors.add(cursor);
+        });
+        return cursor;
+    }
+
+    /** One follower's position in the feed. One thread reads it. */
+    public final class Cursor implements AutoCloseable {
+        private final Condition news = lock.newCondition();
+        private final Predicate<Change> isWanted;
+        private volatile long position;
+
+        private Cursor(Predicate<Change> isWanted) {
+            this.isWanted = isWanted;
+        }
+
+        /** Sequence number of the last change that it has passed. */
+        public long position() {
+            return position;
+        }
+
+        /** Goes on after the change {@code sequence}. */
+        public void moveTo(long sequence) {
+            position = sequence;
+        }
+
+        /** Waits for the changes after its position. They come again until it is {@linkplain #moveTo moved} past them. */
+        public Batch next(Duration wait) throws InterruptedException {
+            lock.lockInterruptibly();
+            try {
+                long nanos = wait.toNanos();
+                while (last <= position && !closed && nanos > 0) {
+                    nanos = news.awaitNanos(nanos);
+                }
+                if (closed) {
+                    return new Batch.Closed();
+                }
+                return isLagged() ? new Batch.Lagged() : new Batch.Changes(newest(last - position));
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void offer(Change change) {
+            if (position == last - 1 && !isWanted.test(change)) {
+                position = last;
+            } else {
+                news.signal();
+            }
+        }
+
+        private boolean isLagged() {
+            return last - position > held.size();
+        }
+
+        @Override
+        public void close() {
+            locked(() -> cursors.remove(this));
+        }
+    }
+
+    private void locked(Runnable action) {
+        lock.lock();
         try {
-            long nanos = wait.toNanos();
-            while (last <= sequence && !closed && nanos > 0) {
-                nanos = news.awaitNanos(nanos);
-            }
-            if (closed) {
-                return new Batch.Closed();
-            }
-            long missing = last - sequence;
-            return missing > held.size() ? new Batch.Lagged() : new Batch.Changes(newest(missing));
+            action.run();
         } finally {
             lock.unlock();
         }

@@ -93,6 +93,65 @@ class ChangeFeedTest {
         assertThat(bounded.after(1, LONG)).isInstanceOf(ChangeFeed.Batch.Lagged.class);
     }
 
+    @Test
+    void changesAreHeldUntilEveryCursorHasPassedThem() throws InterruptedException {
+        var large = new ChangeFeed(1000);
+        try (var fast = large.open()) {
+            try (var slow = large.open()) {
+                publish(large, 0, "1", 500);
+                fast.moveTo(500);
+                publish(large, 0, "1", 1);
+                assertThat(sequences(slow.next(LONG))).hasSize(501);
+            }
+            publish(large, 0, "1", 1);
+
+            assertThat(sequences(fast.next(LONG))).containsExactly(501L, 502L);
+            assertHoldsOnlyRecent(large);
+        }
+    }
+
+    @Test
+    void cursorThatLagsHoldsNothingUntilItIsMoved() throws InterruptedException {
+        var large = new ChangeFeed(1000);
+        try (var cursor = large.open()) {
+            publish(large, 0, "1", 1002);
+            assertThat(cursor.next(LONG)).isInstanceOf(ChangeFeed.Batch.Lagged.class);
+            assertHoldsOnlyRecent(large);
+
+            cursor.moveTo(large.last());
+            publish(large, 0, "1", 1000);
+            assertThat(sequences(cursor.next(LONG))).hasSize(1000);
+        }
+    }
+
+    @Test
+    void cursorNeverSkipsAChangeThatItWants() throws InterruptedException {
+        try (var cursor = feed.open(change -> change.sequence() == 10)) {
+            publish(9);
+            assertThat(sequences(cursor.next(Duration.ZERO))).isEmpty();
+
+            publish(2);
+            assertThat(sequences(cursor.next(LONG))).containsExactly(10L, 11L);
+        }
+    }
+
+    @Test
+    void retentionEndsByItself() throws InterruptedException {
+        var large = new ChangeFeed(1000);
+        large.retain();
+        publish(large, 0, "1", 1000);
+        assertThat(sequences(large.after(0, LONG))).hasSize(1000);
+
+        publish(large, 0, "1", 1);
+        assertHoldsOnlyRecent(large);
+    }
+
+    private static void assertHoldsOnlyRecent(ChangeFeed feed) throws InterruptedException {
+        long oldest = feed.last() - ChangeFeed.RECENT;
+        assertThat(sequences(feed.after(oldest, LONG))).hasSize(ChangeFeed.RECENT);
+        assertThat(feed.after(oldest - 1, LONG)).isInstanceOf(ChangeFeed.Batch.Lagged.class);
+    }
+
     private void publish(int count) {
         publish(feed, 0, "{}", count);
     }

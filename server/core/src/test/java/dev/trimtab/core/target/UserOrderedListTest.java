@@ -67,6 +67,7 @@ class UserOrderedListTest {
 
     @Test
     void onlySoManyCopiesAreHeldAndWhoLagsIsTold() throws InterruptedException {
+        feed.retain();
         long before = feed.last();
         List<WeakReference<UserMapNode>> copies = new ArrayList<>();
         for (int i = 1; i <= CHANGES; i++) {
@@ -84,6 +85,7 @@ class UserOrderedListTest {
 
     @Test
     void changesElsewhereAreHeldAllTheSame() throws InterruptedException {
+        feed.retain();
         long before = feed.last();
         for (int i = 1; i <= CHANGES / 2; i++) {
             server.commit(TestServer.update(TARGET, "/light", Integer.toString(i)));
