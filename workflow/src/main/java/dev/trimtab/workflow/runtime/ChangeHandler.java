@@ -21,6 +21,7 @@ import java.util.Set;
 public final class ChangeHandler implements LogConsumer.Handler {
     private static final String POSITION = "workflows/position";
     private static final int READ_MAX = 100;
+    private static final long NONE = -1;
     /** An instance that began to listen so many transactions ago may have missed some of them when the server stopped. */
     private static final int REDELIVERED = 1000;
 
@@ -31,6 +32,9 @@ public final class ChangeHandler implements LogConsumer.Handler {
     private final History history;
     private final Changes changes;
     private final Principal server;
+
+    /** The last transaction of {@code system} that was handled, if it is known to have left no trigger. */
+    private volatile long withoutTriggers = NONE;
 
     /** @param history and what else it reads show everything to {@code server} */
     ChangeHandler(
@@ -57,6 +61,10 @@ public final class ChangeHandler implements LogConsumer.Handler {
     /** Without a position there was no trigger before the newest change of the workflows. */
     @Override
     public long initialPosition() {
+        return lastOfSystem();
+    }
+
+    private long lastOfSystem() {
         return parts.targets().require(TargetId.SYSTEM).snapshot().transaction();
     }
 
@@ -121,13 +129,32 @@ public final class ChangeHandler implements LogConsumer.Handler {
     }
 
     @Override
+    public boolean isUrgent() {
+        return withoutTriggers != lastOfSystem() || !runner.listeners().isEmpty();
+    }
+
+    @Override
     public void handle(CommittedTransaction committed) {
         Set<String> listeners = runner.listeners().ready().keySet();
-        if (!listeners.isEmpty() || !triggers.ofChanges().isEmpty()) {
+        boolean mayTrigger = mayTrigger(committed);
+        if (mayTrigger || !listeners.isEmpty()) {
             Changes.Events events = events(committed);
-            triggers.start(events, () -> History.idempotencyKey(committed));
+            if (mayTrigger) {
+                triggers.start(events, () -> History.idempotencyKey(committed));
+            }
             tell(committed.index(), events, listeners);
         }
+    }
+
+    /** A transaction that has waited because there was no trigger does not start a workflow that was added after it. */
+    private boolean mayTrigger(CommittedTransaction committed) {
+        if (withoutTriggers != NONE && !committed.revisions().containsKey(TargetId.SYSTEM)) {
+            return false;
+        }
+        boolean hasTriggers = !triggers.ofChanges().isEmpty();
+        long system = lastOfSystem(); // read second, so that it is not older than the triggers
+        withoutTriggers = hasTriggers || system > committed.index() ? NONE : system;
+        return hasTriggers;
     }
 
     private Changes.Events events(CommittedTransaction committed) {

@@ -28,6 +28,10 @@ final class Listeners {
         }
     }
 
+    synchronized boolean isEmpty() {
+        return all.isEmpty();
+    }
+
     synchronized void remove(String id) {
         all.remove(id);
         fresh.remove(id);

@@ -54,6 +54,27 @@ final class TriggersTest {
     }
 
     @Test
+    void firstTriggerIsNotStartedByChangesBeforeIt() {
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+            server.define("manual", "do: [{a: {set: {n: 1}}}]");
+            long defined = server.targets.require(TargetId.SYSTEM).snapshot().transaction();
+            await().until(() -> ChangeHandler.position(server.store).load().orElse(0L) >= defined);
+            server.put(Configured.ACME, "/site[site-id=before]", "{}");
+
+            server.define("first", """
+                schedule: {on: {one: {with: {type: dev.trimtab.change, path: /site}}}}
+                do: [{a: {set: '${ .keys }'}}]
+                """);
+            server.put(Configured.ACME, "/site[site-id=after]", "{}");
+
+            await().until(() -> instances(workflows).stream()
+                    .anyMatch(one -> one.state().data().path("site-id").asText().equals("after")));
+            assertThat(instances(workflows)).hasSize(1);
+        }
+    }
+
+    @Test
     void workflowsThatTriggerEachOtherStop() {
         String raise = """
             document: {dsl: 1.0.0, namespace: test, name: NAME, version: 1.0.0, metadata: {key: .transaction}}

@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
  *     when it has to be built again
  * @param parts gets what its candidate changes, before the result
  * @param memory of the request that it is for
+ * @param queuedAt as {@link System#nanoTime}
  */
 public record PendingCommand(
         Command command,
@@ -35,7 +36,8 @@ public record PendingCommand(
         CompletableFuture<CommitResult> result,
         Stopwatch stopwatch,
         AtomicReference<Map<TargetId, Candidate.Part>> parts,
-        WorkingMemory memory) {
+        WorkingMemory memory,
+        long queuedAt) {
     /** A command that has not been built yet; called on the thread of its request. */
     public PendingCommand(
             Command command,
@@ -54,7 +56,8 @@ public record PendingCommand(
                 result,
                 stopwatch,
                 new AtomicReference<>(Map.of()),
-                WorkingMemory.OF_REQUEST.orElse(WorkingMemory.OF_SERVER));
+                WorkingMemory.OF_REQUEST.orElse(WorkingMemory.OF_SERVER),
+                System.nanoTime());
     }
 
     /** A command whose stages nobody looks at. */

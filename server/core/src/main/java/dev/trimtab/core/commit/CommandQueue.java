@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The one place where commands wait to be built, in the order of their arrival. Any thread may add and remove; only the committer takes. */
+/** The one place where commands wait to be built, in the order of their arrival. Thread-safe. */
 final class CommandQueue {
     private final int max;
     private final Deque<PendingCommand> queue = new ArrayDeque<>();

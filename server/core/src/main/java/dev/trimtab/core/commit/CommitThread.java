@@ -8,9 +8,9 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +19,14 @@ public final class CommitThread implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CommitThread.class);
     private static final Failure STOPPED = new Failure.Unavailable("the server", Duration.ofSeconds(5));
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
+    private static final long EXPIRY_MILLIS = 100;
 
     private final Committer committer;
     private final Duration timeout;
     private final CommandQueue queue;
     private final Thread thread;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("trimtab-commit-timeouts").factory());
     private volatile boolean closed;
     private volatile boolean isLate;
 
@@ -37,6 +40,7 @@ public final class CommitThread implements AutoCloseable {
     /** Begins to take commands; called once. */
     public void start() {
         thread.start();
+        var _ = timer.scheduleWithFixedDelay(this::expire, EXPIRY_MILLIS, EXPIRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -54,7 +58,6 @@ public final class CommitThread implements AutoCloseable {
         if (closed && !thread.isAlive() && queue.remove(pending)) {
             throw STOPPED.asException(); // it came after the last look at the queue
         }
-        awaitTurn(pending);
         try {
             return pending.result().join();
         } catch (CompletionException e) {
@@ -67,22 +70,14 @@ public final class CommitThread implements AutoCloseable {
         }
     }
 
-    /** Gives a command up that still waits in the queue at a timeout; one that is being built or written is answered. */
-    private void awaitTurn(PendingCommand pending) {
-        while (!pending.result().isDone()) {
-            try {
-                pending.result().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            } catch (TimeoutException _) {
-                if (queue.remove(pending)) {
-                    throw PendingCommand.GIVEN_UP.asException();
-                }
-            } catch (ExecutionException _) {
-                // The caller reads the result.
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                return;
-            }
-        }
+    /**
+     * Gives up the commands that still wait in the queue at their timeout; one that is being built or written is answered. A timed wait of each
+     * caller would wake the timer thread twice for each command.
+     */
+    private void expire() {
+        long now = System.nanoTime();
+        queue.take(Integer.MAX_VALUE, pending -> now - pending.queuedAt() > timeout.toNanos())
+                .forEach(PendingCommand::giveUp);
     }
 
     private void run() {
@@ -109,6 +104,7 @@ public final class CommitThread implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        timer.shutdownNow();
         for (PendingCommand late : queue.takeAll()) {
             late.result().completeExceptionally(STOPPED.asException());
         }

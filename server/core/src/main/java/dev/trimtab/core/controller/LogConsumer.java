@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class LogConsumer implements Controller {
     private static final Logger log = LoggerFactory.getLogger(LogConsumer.class);
     private static final int READ_MAX = 100;
+    private static final int WAKE_EVERY = 256;
     private static final int SAVE_EVERY = 1000;
     private static final Duration SAVE_INTERVAL = Duration.ofMinutes(1);
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -33,6 +35,7 @@ public final class LogConsumer implements Controller {
     private final Handler handler;
     private final InstantSource clock;
     private final Semaphore wakeUps = new Semaphore(0);
+    private final AtomicLong deferred = new AtomicLong();
     /** Guards the handler and the fields below. Fair, so that a backlog does not keep {@link #savePosition} waiting. */
     private final Lock lock = new ReentrantLock(true);
 
@@ -42,7 +45,7 @@ public final class LogConsumer implements Controller {
 
     private Instant nextSave = Instant.MIN;
 
-    /** What is done with the transactions. Never called by two threads at a time. */
+    /** What is done with the transactions. Never called by two threads at a time, but for {@link #isUrgent}. */
     public interface Handler {
         /** The transaction after which to begin if no position is stored. */
         long initialPosition();
@@ -52,6 +55,11 @@ public final class LogConsumer implements Controller {
 
         /** False to get the transaction later, after a {@link LogConsumer#wake} or a second. */
         default boolean isReadyFor(CommittedTransaction transaction) {
+            return true;
+        }
+
+        /** False while new transactions can wait for up to a second. Called by any thread; must not block. */
+        default boolean isUrgent() {
             return true;
         }
 
@@ -92,9 +100,11 @@ public final class LogConsumer implements Controller {
         saved = known.orElse(-1L);
     }
 
-    /** Has the log read now. Commits do that by themselves. */
+    /** Has the log read: now if that is {@linkplain Handler#isUrgent urgent}. Commits do that by themselves. */
     public void wake() {
-        wakeUps.release();
+        if (handler.isUrgent() || deferred.incrementAndGet() % WAKE_EVERY == 0) {
+            wakeUps.release();
+        }
     }
 
     @Override

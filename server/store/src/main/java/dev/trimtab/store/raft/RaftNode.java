@@ -13,6 +13,7 @@ import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.storage.StorageLevel;
+import io.atomix.utils.concurrent.ThreadContextFactory;
 import io.atomix.utils.concurrent.ThreadModel;
 import io.atomix.utils.serializer.Serializer;
 import java.nio.file.Path;
@@ -65,7 +66,8 @@ final class RaftNode implements AutoCloseable {
     static RaftNode open(RaftSettings settings, Path folder, StorePrimitiveType type, JournalFlush flush) {
         AtomixCluster cluster = startMessaging(settings);
         try {
-            RaftContext context = openContext(settings, folder, type, cluster);
+            ThreadContextFactory threads = ThreadModel.SHARED_THREAD_POOL.factory("raft-" + GROUP + "-%d", 2, LOG);
+            RaftContext context = openContext(settings, folder, type, cluster, threads);
             flush.attach(context);
             var protocol = new RaftClientCommunicator(
                     GROUP, Serializer.using(RaftNamespaces.RAFT_PROTOCOL), cluster.getCommunicationService());
@@ -74,7 +76,7 @@ final class RaftNode implements AutoCloseable {
                     .withPartitionId(PartitionId.from(GROUP, 1))
                     .withMemberId(MEMBER)
                     .withProtocol(protocol)
-                    .withThreadPoolSize(2)
+                    .withThreadContextFactory(new DirectContexts(threads))
                     .build();
             return new RaftNode(cluster, context, client);
         } catch (RuntimeException e) {
@@ -124,7 +126,11 @@ final class RaftNode implements AutoCloseable {
     }
 
     private static RaftContext openContext(
-            RaftSettings settings, Path folder, StorePrimitiveType type, AtomixCluster cluster) {
+            RaftSettings settings,
+            Path folder,
+            StorePrimitiveType type,
+            AtomixCluster cluster,
+            ThreadContextFactory threads) {
         var bounds = settings.bounds();
         var storage = RaftStorage.builder()
                 .withPrefix(GROUP)
@@ -138,14 +144,7 @@ final class RaftNode implements AutoCloseable {
         var protocol = new RaftServerCommunicator(
                 GROUP, Serializer.using(RaftNamespaces.RAFT_PROTOCOL), cluster.getCommunicationService());
         var context = new RaftContext(
-                GROUP,
-                MEMBER,
-                cluster.getMembershipService(),
-                protocol,
-                storage,
-                type.registry(),
-                ThreadModel.SHARED_THREAD_POOL.factory("raft-" + GROUP + "-%d", 2, LOG),
-                true);
+                GROUP, MEMBER, cluster.getMembershipService(), protocol, storage, type.registry(), threads, true);
         context.setElectionTimeout(ELECTION_TIMEOUT);
         context.setHeartbeatInterval(HEARTBEAT);
         context.setSessionTimeout(settings.sessionTimeout());
