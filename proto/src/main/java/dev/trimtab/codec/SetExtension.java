@@ -200,6 +200,9 @@ public final class SetExtension {
     }
 
     private static <T> Optional<T> find(int number, List<Extension> extensions, Parser<T> parser) {
+        if (extensions.isEmpty()) {
+            return Optional.empty();
+        }
         List<ByteString> found = extensions.stream()
                 .filter(Extension::hasRegisteredExt)
                 .map(Extension::getRegisteredExt)

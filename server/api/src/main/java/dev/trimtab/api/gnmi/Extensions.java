@@ -57,6 +57,9 @@ final class Extensions {
 
     /** The extension of a kind that a request may have once. */
     static Optional<Extension> one(List<Extension> extensions, ExtCase kind) {
+        if (extensions.isEmpty()) {
+            return Optional.empty();
+        }
         return extensions.stream()
                 .filter(extension -> extension.getExtCase() == kind)
                 .reduce((_, _) -> {

@@ -4,6 +4,7 @@ import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.grpc.FieldBound;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -101,7 +102,7 @@ final class MessageMemory extends ServerStreamTracer.Factory implements ServerIn
             arriving.close();
             InputStream charged;
             try {
-                charged = new ByteArrayInputStream(read((InputStream) message));
+                charged = new Message(read((InputStream) message));
             } catch (RequestMemory.ExhaustedException e) {
                 charged = failing(refusal(e));
             } catch (StatusRuntimeException e) {
@@ -145,6 +146,13 @@ final class MessageMemory extends ServerStreamTracer.Factory implements ServerIn
         public void onCancel() {
             lease.close();
             super.onCancel();
+        }
+    }
+
+    /** gRPC would parse a stream of unknown length through a new buffer of 4 KiB. */
+    private static final class Message extends ByteArrayInputStream implements KnownLength {
+        Message(byte[] bytes) {
+            super(bytes);
         }
     }
 

@@ -39,13 +39,19 @@ final class SetOperations {
             var path = paths.resolve(update.getPath());
             operations.add(new Operation.Update(target(update.getPath()), path, value(path, update)));
         }
-        request.getUnionReplaceList().stream()
+        if (request.getUnionReplaceCount() > 0) {
+            addUnions(request.getUnionReplaceList(), reads, principal);
+        }
+        options.getAllocateList().forEach(one -> operations.add(allocation(one)));
+    }
+
+    private void addUnions(List<Update> updates, ReadService reads, Principal principal) {
+        updates.stream()
                 .map(this::replace)
                 .collect(Collectors.groupingBy(Operation::target, LinkedHashMap::new, Collectors.toList()))
                 .forEach((target, parts) -> operations.addAll(reads.find(principal, Action.WRITE, target)
                         .map(found -> UnionReplace.of(found.model(), parts))
                         .orElseGet(() -> List.copyOf(parts)))); // which the commit refuses
-        options.getAllocateList().forEach(one -> operations.add(allocation(one)));
     }
 
     static int count(SetRequest request, SetOptions options) {

@@ -109,7 +109,11 @@ public record Candidate(
 
     /** What its trees take of the heap, about, beside those that they build on. */
     public long octets() {
-        return parts.values().stream().mapToLong(Part::octets).sum();
+        long sum = 0;
+        for (Part part : parts.values()) {
+            sum += part.octets();
+        }
+        return sum;
     }
 
     /** Without the parts that change nothing, which it only depends on. */

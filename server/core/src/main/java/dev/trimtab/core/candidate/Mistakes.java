@@ -25,7 +25,7 @@ public final class Mistakes {
     private final Command command;
     private final boolean tolerant;
     /** Filled when the first mistake is found: most commands have none. */
-    private final IdentityHashMap<Operation, Integer> numbers = new IdentityHashMap<>();
+    private final IdentityHashMap<Operation, Integer> numbers = new IdentityHashMap<>(0);
 
     private final List<Mistake> refused = new ArrayList<>();
     private final List<Mistake> broken = new ArrayList<>();
@@ -100,8 +100,12 @@ public final class Mistakes {
         return mistakes.distinct().sorted(BY_OPERATION).toList();
     }
 
+    private boolean isEmpty() {
+        return refused.isEmpty() && broken.isEmpty();
+    }
+
     boolean has(TargetId target) {
-        return all().anyMatch(mistake -> mistake.target().equals(target));
+        return !isEmpty() && all().anyMatch(mistake -> mistake.target().equals(target));
     }
 
     /**
@@ -121,7 +125,7 @@ public final class Mistakes {
      * @throws MistakesException if there are any
      */
     public void failIfAny() {
-        if (!tolerant && all().findAny().isPresent()) {
+        if (!tolerant && !isEmpty()) {
             throw new MistakesException(first(), sorted(all()));
         }
     }

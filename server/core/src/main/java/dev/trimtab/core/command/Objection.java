@@ -29,6 +29,9 @@ public sealed interface Objection {
 
     /** The one that decides: the first denial, or else the first of all. */
     static Optional<Objection> deciding(List<Objection> all) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
         return all.stream()
                 .filter(Denial.class::isInstance)
                 .findFirst()

@@ -1,6 +1,7 @@
 package dev.trimtab.core.command;
 
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,14 +23,23 @@ public final class QuotedKeys {
     }
 
     public static Optional<Operation> first(Command command) {
-        return command.operations().stream()
-                .filter(operation -> hasQuotedKey(operation.path()))
-                .findFirst();
+        for (Operation operation : command.operations()) {
+            if (hasQuotedKey(operation.path())) {
+                return Optional.of(operation);
+            }
+        }
+        return Optional.empty();
     }
 
     private static boolean hasQuotedKey(Path path) {
-        return path.elements().stream()
-                .anyMatch(element -> element.keys().values().stream().anyMatch(QuotedKeys::isQuoted));
+        for (PathElement element : path.elements()) {
+            for (String key : element.keys().values()) {
+                if (isQuoted(key)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean isQuoted(String key) {

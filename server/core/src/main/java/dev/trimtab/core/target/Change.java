@@ -43,7 +43,11 @@ public record Change(
 
     /** About what the edits take of the heap, without the trees. */
     long editOctets() {
-        return edits.stream().mapToLong(Change::octets).sum();
+        long sum = 0;
+        for (Edit edit : edits) {
+            sum += octets(edit);
+        }
+        return sum;
     }
 
     private static long octets(Edit edit) {

@@ -114,7 +114,7 @@ public final class HashCollisions {
 
     private static void checkRoom(SchemaNode list, NodeIdentifierWithPredicates key, NormalizedNode stored) {
         var entries = (MapNode) stored;
-        if (entries.size() >= MAX && Probe.colliding(list, key, entries) >= MAX && entries.childByArg(key) == null) {
+        if (entries.size() >= MAX && entries.childByArg(key) == null && Probe.colliding(list, key, entries) >= MAX) {
             throw tooMany(list.path());
         }
     }

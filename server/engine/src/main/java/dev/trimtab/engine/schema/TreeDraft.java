@@ -66,6 +66,9 @@ public final class TreeDraft {
 
     /** Makes sure that a list entry or a presence container is there. */
     public void create(YangInstanceIdentifier id, DataContainerNode withoutContent) {
+        if (!touched.concerns(id) && NormalizedNodes.findNode(before, id).isPresent()) {
+            return;
+        }
         forgetPlaces(id);
         touched.addPlace(id);
         withoutContent.body().forEach(key -> touched.add(id.node(key.name())));

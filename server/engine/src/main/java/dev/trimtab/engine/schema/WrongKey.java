@@ -1,5 +1,6 @@
 package dev.trimtab.engine.schema;
 
+import com.google.common.collect.Iterables;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -25,8 +26,21 @@ record WrongKey(String text, InvalidValueException reason) {
         return value instanceof WrongKey wrong ? wrong.text : key.type().canonical(value);
     }
 
+    private static boolean isIn(Instance instance) {
+        for (var step : instance.id().getPathArguments()) {
+            if (step instanceof NodeIdentifierWithPredicates entry
+                    && Iterables.any(entry.values(), WrongKey.class::isInstance)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** One violation for each wrong key of a place, the same as where a value has the entry as JSON. */
     static List<Violation> violations(Instance instance) {
+        if (!isIn(instance)) {
+            return List.of();
+        }
         List<Violation> violations = new ArrayList<>();
         Iterator<NodeIdentifierWithPredicates> entries = instance.id().getPathArguments().stream()
                 .filter(NodeIdentifierWithPredicates.class::isInstance)

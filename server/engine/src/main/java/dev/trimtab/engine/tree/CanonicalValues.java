@@ -38,13 +38,14 @@ public final class CanonicalValues {
                 : decoded.annotations().stream()
                         .map(entry -> walk.annotation(annotated, entry))
                         .toList();
+        if (walk.collisions().isEmpty()) {
+            return new Decoded(canonical, annotations, List.of());
+        }
         List<Violation> duplicates = walk.collisions().stream()
                 .limit(VIOLATIONS_MAX)
                 .map(CanonicalValues::duplicate)
                 .toList();
-        return duplicates.isEmpty()
-                ? new Decoded(canonical, annotations, List.of())
-                : new Decoded(null, List.of(), duplicates);
+        return new Decoded(null, List.of(), duplicates);
     }
 
     /**

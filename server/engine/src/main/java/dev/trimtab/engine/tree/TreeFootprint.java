@@ -40,7 +40,11 @@ public final class TreeFootprint {
 
     private static long below(DataTreeCandidateNode node, NormalizedNode after) {
         try {
-            return node.childNodes().stream().mapToLong(TreeFootprint::octets).sum();
+            long sum = 0;
+            for (DataTreeCandidateNode child : node.childNodes()) {
+                sum += octets(child);
+            }
+            return sum;
         } catch (VerifyException _) {
             // yangtools 14.0.23 cannot list a container that was deleted in vain and then written to.
             return TreeSize.of(after);

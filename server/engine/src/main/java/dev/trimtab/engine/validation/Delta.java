@@ -36,17 +36,24 @@ record Delta(
     List<Delta> children() {
         if (candidate != null) {
             try {
-                return candidate.childNodes().stream()
-                        .filter(child -> child.modificationType() != ModificationType.UNMODIFIED)
-                        .map(Delta::of)
-                        .filter(Delta::isTouched)
-                        .toList();
+                return touched(candidate);
             } catch (VerifyException _) {
                 // yangtools 14.0.23 cannot list a container that was deleted in vain and then written to.
                 return compared();
             }
         }
         return compared();
+    }
+
+    private static List<Delta> touched(DataTreeCandidateNode parent) {
+        List<Delta> touched = new ArrayList<>();
+        for (DataTreeCandidateNode child : parent.childNodes()) {
+            Delta delta = child.modificationType() == ModificationType.UNMODIFIED ? null : of(child);
+            if (delta != null && delta.isTouched()) {
+                touched.add(delta);
+            }
+        }
+        return touched;
     }
 
     @SuppressWarnings("ReferenceEquality") // what a change shares with the tree before it is the same object

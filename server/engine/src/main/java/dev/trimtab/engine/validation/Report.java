@@ -73,6 +73,9 @@ final class Report {
 
     /** Violations by path, then rule, then message: the same whatever the order of the checks. */
     Verdict toVerdict(ConstraintIndexes indexes) {
+        if (violations.isEmpty() && withered.isEmpty()) {
+            return new Verdict(List.of(), Set.of(), indexes, links);
+        }
         Set<Instance> topmost = withered.stream()
                 .filter(node -> !isBelowWithered(node))
                 .map(Paths::instance)

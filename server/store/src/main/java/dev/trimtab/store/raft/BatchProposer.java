@@ -31,7 +31,7 @@ final class BatchProposer {
         byte[] whole = StoreOperation.encodeBatch(batch);
         checkSize(whole.length);
         StoreAnswer answer = whole.length + 8 <= operationBytesMax
-                ? log.propose(new StoreOperation.Commit(batch))
+                ? log.propose(new StoreOperation.Commit(whole))
                 : commitInParts(whole);
         if (answer.outcomes().size() != batch.size()) {
             throw new IllegalStateException(

@@ -82,7 +82,7 @@ final class Replica {
     private StoreAnswer change(StoreState state, long index, long proposer, StoreOperation operation) {
         switch (operation) {
             case StoreOperation.Commit(var batch) -> {
-                return committed(state, index, batch);
+                return committed(state, index, StoreOperation.decodeBatch(batch));
             }
             case StoreOperation.CommitStaged(int length, byte[] part) -> {
                 byte[] batch = staged.finish(proposer, length, part);

@@ -25,8 +25,9 @@ sealed interface StoreOperation {
     /** First byte of every operation and of every answer. */
     int VERSION = 4;
 
-    /** Commits a batch that fits into one entry. */
-    record Commit(List<Append> batch) implements StoreOperation {}
+    /** Commits a batch that fits into one entry, as {@link #encodeBatch} wrote it. */
+    @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
+    record Commit(byte[] batch) implements StoreOperation {}
 
     /**
      * Keeps a part of a batch that does not fit into one entry.
@@ -67,7 +68,7 @@ sealed interface StoreOperation {
             switch (this) {
                 case Commit(var batch) -> {
                     out.writeByte(1);
-                    out.write(encodeBatch(batch));
+                    out.write(batch);
                 }
                 case Stage(int offset, byte[] part) -> {
                     out.writeByte(2);
@@ -114,7 +115,7 @@ sealed interface StoreOperation {
             readVersion(in);
             int kind = in.readByte();
             return switch (kind) {
-                case 1 -> new Commit(readBatch(in));
+                case 1 -> new Commit(in.readAllBytes());
                 case 2 -> new Stage(in.readInt(), in.readAllBytes());
                 case 3 -> new CommitStaged(in.readInt(), in.readAllBytes());
                 case 4 -> new Note(StoreFormat.readList(in, StoreFormat::readResult));
@@ -131,7 +132,7 @@ sealed interface StoreOperation {
         return bytes(out -> StoreFormat.writeList(batch, out, StoreFormat::writeAppend));
     }
 
-    /** Reads a batch that was staged. */
+    /** Reads what {@link #encodeBatch} wrote. */
     static List<Append> decodeBatch(byte[] batch) {
         return read(batch, StoreOperation::readBatch);
     }
@@ -160,7 +161,7 @@ sealed interface StoreOperation {
     }
 
     static byte[] bytes(Fields fields) {
-        var bytes = new ByteArrayOutputStream();
+        var bytes = new ByteArrayOutputStream(512);
         try {
             fields.write(new DataOutputStream(bytes));
         } catch (IOException e) {

@@ -127,7 +127,8 @@ class ClusterStoreTest implements ConfigStoreContract {
     @Test
     void entryOfAnotherTermIsFenced() throws Exception {
         RaftMember member = requireNonNull(running).member();
-        var commit = new StoreOperation.Commit(List.of(ConfigStoreContract.append(LEAF_1, 0, "late")));
+        var commit = new StoreOperation.Commit(
+                StoreOperation.encodeBatch(List.of(ConfigStoreContract.append(LEAF_1, 0, "late"))));
         byte[] operation = TestKey.KEY.encrypt(Proposer.PURPOSE, commit.encode());
 
         member.submit(new ClusterEntry(1, member.term() - 1, operation).encode())
