@@ -15,8 +15,8 @@ cache_cli() (
         mv -f "$made.aot" "${cli_jar%.jar}.aot"
 )
 
-# Runs the demo, and has the JVM of its server note what it loads. With this cache a start takes half as long, and the first requests
-# are faster.
+# Runs the demo and then a load of Sets and Gets, and has the JVM of its server record classes and method profiles (JEP 515). With this
+# cache a start takes half as long, and the first requests are faster.
 cache_server() (
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT
