@@ -21,6 +21,11 @@
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-fixtures</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

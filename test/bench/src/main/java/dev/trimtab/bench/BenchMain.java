@@ -137,7 +137,7 @@ public final class BenchMain {
         Sample times = row.times();
         System.out.printf(
                 Locale.ROOT,
-                "%-26s %-32s %10s %-8s %11s %11s  %-18s %7.2f  %s%n",
+                "%-26s %-32s %10s %-8s %11s %11s  %-18s %7.2f  %s%s%n",
                 row.name(),
                 row.workload(),
                 figure(row.value()),
@@ -146,7 +146,8 @@ public final class BenchMain {
                 times == null ? "" : millis(times.p99()),
                 row.baseline(),
                 row.ratio(),
-                row.goal() == null ? "" : row.goal() + (Boolean.TRUE.equals(row.met()) ? ": met" : ": MISSED"));
+                row.goal() == null ? "" : row.goal() + (Boolean.TRUE.equals(row.met()) ? ": met" : ": MISSED"),
+                times != null && times.isUnsteady() ? " (not steady)" : "");
     }
 
     private static String figure(double value) {
@@ -170,7 +171,8 @@ public final class BenchMain {
             Sample times = row.times();
             if (times != null) {
                 one.put("p50", times.p50().toNanos() / 1e6)
-                        .put("p99", times.p99().toNanos() / 1e6);
+                        .put("p99", times.p99().toNanos() / 1e6)
+                        .put("unsteady", times.isUnsteady());
             }
             one.put("baseline", row.baseline()).put("ratio", row.ratio()).put("goal", row.goal());
             one.put("met", row.met());

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +27,8 @@ final class ClusterBench {
     /** The same for the single node and the cluster, since the feed of changes is on the heap. */
     private static final int SETS_BEFORE_HEAP = 20_000;
 
-    private static final Duration ROUND = Duration.ofSeconds(3);
+    private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final Duration WARM_UP = Duration.ofSeconds(50);
     private static final double ETCD_MIN = 0.5;
     private static final double HEAP_MAX = 1.2;
     private static final Duration FAIL_OVER_MAX = Duration.ofSeconds(3);
@@ -40,13 +41,12 @@ final class ClusterBench {
 
     /** The nodes have the cache for quick starts, as every installation does: a new leader runs much of its code for the first time. */
     void run(Predicate<String> isAsked, Consumer<Row> show) {
-        String cache = Processes.quickStart(folder.resolve("cluster-cache"));
         long single;
-        try (ServerProcess server = Processes.server(folder.resolve("single"), cache)) {
+        try (ServerProcess server = ServerProcess.start(Processes.up(), folder.resolve("single"), Map.of())) {
             fill(server);
             single = server.heapBytes();
         }
-        try (var cluster = new LocalCluster(folder.resolve("cluster"), NODES, _ -> Processes.serverCommand(cache))) {
+        try (var cluster = new LocalCluster(folder.resolve("cluster"), NODES, _ -> Processes.up())) {
             fill(cluster.process(cluster.create().awaitReady()));
             show.accept(heap(cluster, single));
             if (isAsked.test("cluster.set.")) {
@@ -63,6 +63,7 @@ final class ClusterBench {
     private static void fill(ServerProcess server) {
         try (var client = new Client(server);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Processes.addFlatModel(server);
             client.addTarget(TARGET, ENTRIES);
             Load.Call set = set(client);
             IntStream.range(0, CLIENTS)
@@ -100,22 +101,19 @@ final class ClusterBench {
                 ratio <= HEAP_MAX);
     }
 
-    /** Both at their leader, in turns; the best round of each counts. */
+    /** Both at their leader, in turns. */
     private static void compare(LocalCluster cluster, Etcd etcd, Consumer<Row> show) {
         int leader = cluster.awaitReady();
         try (etcd;
                 var atLeader = new Client(cluster.process(leader));
                 var atFollower = new Client(cluster.process(leader % NODES + 1))) {
             Load.Call put = (number, call) -> etcd.put("/y/" + number, "changed " + call);
-            List<Sample> puts = new ArrayList<>();
-            List<Sample> sets = new ArrayList<>();
-            for (int round = 0; round < 3; round++) {
-                puts.add(Load.run(CLIENTS, ROUND, ROUND, put));
-                sets.add(Load.run(CLIENTS, ROUND, ROUND, set(atLeader)));
-            }
-            Sample peer = Sample.best(puts);
-            Sample own = Sample.best(sets);
-            Sample forwarded = Load.run(CLIENTS, ROUND, ROUND, set(atFollower));
+            Load.Call set = set(atLeader);
+            var _ = Load.once(CLIENTS, WARM_UP, set);
+            List<Sample> all = Load.inTurns(CLIENTS, List.of(put, set, set(atFollower)), ROUND, 4, 8);
+            Sample peer = all.get(0);
+            Sample own = all.get(1);
+            Sample forwarded = all.get(2);
             double ratio = own.perSecond() / peer.perSecond();
             show.accept(new Row(
                     "cluster.set.etcd.peer",

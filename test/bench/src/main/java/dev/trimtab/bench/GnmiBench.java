@@ -8,100 +8,183 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Get, dry run and durable Set of one leaf, by the size of the list, beside an echo of a Get's size the disk's fsync, and etcd's puts. What one client
- * does is measured at all sizes in turns.
- *
- * <p>The echo is measured before, between and after, and the best of them counts: it would be unfair to hold the server against
- * an echo that ran while the machine was busy or the client's code was cold.
+ * Get, dry run and durable Set of one leaf, by the size of the list, beside an echo of a Get's size, the disk's fsync, and etcd's puts. All that is
+ * compared is measured in turns.
  */
 final class GnmiBench {
-    private static final Duration WARM_UP = Duration.ofSeconds(4);
-    private static final Duration MEASURED = Duration.ofSeconds(5);
-    private static final Duration SLICE = Duration.ofMillis(50);
-    private static final int[] SIZES = {1_000, 100_000};
+    private static final Duration WARM_UP = Duration.ofSeconds(40);
+    private static final Duration TURN = Duration.ofSeconds(1);
+    private static final Duration LONE_TURN = Duration.ofMillis(100);
+    private static final Duration METERED = Duration.ofSeconds(5);
+    private static final Duration COLD = Duration.ofSeconds(30);
+    private static final Duration WARM_AT = Duration.ofSeconds(20);
+    private static final Duration WINDOW = Duration.ofSeconds(4);
+    private static final int SMALL = 1_000;
+    private static final int LARGE = 100_000;
+    private static final int[] SIZES = {SMALL, LARGE};
     private static final int CLIENTS = 64;
+    private static final String MANY = CLIENTS + " clients";
+    private static final String ONE = "1 client";
     private static final double GET_MIN = 0.8;
-    private static final double ETCD_MIN = 0.6;
-    private static final Duration STEADY_ROUND = Duration.ofSeconds(2);
+    private static final double ETCD_MIN = 0.8;
+    private static final double LONE_ETCD_MIN = 0.6;
+    private static final double WARM_MIN = 0.8;
     private static final double GROWTH_MAX = 1.2;
     private static final long STRIDE = 7919;
 
     private final Path folder;
-    private final List<Sample> echoes = new ArrayList<>();
-    private final List<Sample> fsyncs = new ArrayList<>();
-    /** By size, as the next three. */
-    private final List<Sample> gets = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
 
-    private final List<Sample> setsByMany = new ArrayList<>();
-    private final List<Sample> sets = new ArrayList<>();
-    private final List<Sample> checks = new ArrayList<>();
-
-    private final List<Row> besideEtcd = new ArrayList<>();
+    /** No value is written twice, since a Set that changes nothing is not committed. */
+    private final AtomicLong values = new AtomicLong();
 
     GnmiBench(Path folder) {
         this.folder = folder;
     }
 
     List<Row> run() {
-        try (EchoProcess echo = Processes.echo();
-                ServerProcess server = Processes.server(folder.resolve("server"));
-                var client = new Client(server)) {
-            ManagedChannel channel = Client.channel(echo.port());
+        try (ServerProcess server = start("server");
+                var client = new Client(server);
+                Etcd etcd = Etcd.start(folder.resolve("etcd")).orElse(null)) {
+            Processes.addFlatModel(server);
             for (int entries : SIZES) {
                 client.addTarget(target(entries), entries);
             }
-            int answer = client.get(Client.getLeaf(target(SIZES[0]), 1)).getSerializedSize();
-            limits(channel, answer);
-            byMany(get(client, SIZES[0])); // a round that does not count: the server's code is cold
-            byMany(setByMany(client, SIZES[0]));
-            for (int entries : SIZES) {
-                limits(channel, answer);
-                gets.add(byMany(get(client, entries)));
-                setsByMany.add(byMany(setByMany(client, entries)));
-            }
-            Etcd.start(folder.resolve("etcd")).ifPresent(etcd -> compare(client, etcd));
-            sets.addAll(inTurns(entries -> set(client, entries)));
-            limits(channel, answer);
-            channel.shutdownNow();
-            // Last: code that was compiled for dry runs makes the commits that follow slower for a while.
-            checks.addAll(inTurns(entries -> check(client, entries)));
+            sets(client, etcd);
+            besideEcho(server, client);
+            checks(client); // last: code that was compiled for dry runs makes commits slower for a while
         }
-        return rows();
+        afterStart(); // the client's own code is warm by now
+        return rows;
     }
 
-    /** Both in turns, three times each, so that they see the same machine; the best round of each counts. */
-    private void compare(Client client, Etcd etcd) {
-        try (etcd) {
-            Load.Call put = (number, call) -> etcd.put("/y/" + number, "changed " + call + " by " + number);
-            for (int clients : new int[] {CLIENTS, 1}) {
-                List<Sample> puts = new ArrayList<>();
-                List<Sample> own = new ArrayList<>();
-                for (int round = 0; round < 3; round++) {
-                    puts.add(Load.run(clients, Duration.ofSeconds(1), STEADY_ROUND, put));
-                    own.add(Load.run(clients, Duration.ofSeconds(1), STEADY_ROUND, setByMany(client, SIZES[0])));
-                }
-                String workload = clients == 1 ? "1 client" : clients + " clients";
-                double ratio = best(own).perSecond() / best(puts).perSecond();
-                besideEtcd.add(row("gnmi.set.etcd.peer", "etcd's puts, " + workload, best(puts), "-", 1, null, null));
-                besideEtcd.add(
-                        clients == 1
-                                ? row("gnmi.set.etcd", workload, best(own), "etcd", ratio, null, null)
-                                : row(
-                                        "gnmi.set.etcd",
-                                        workload,
-                                        best(own),
-                                        "etcd",
-                                        ratio,
-                                        "at least " + ETCD_MIN,
-                                        ratio >= ETCD_MIN));
+    private ServerProcess start(String name) {
+        return ServerProcess.start(Processes.up(), folder.resolve(name), Map.of());
+    }
+
+    private void sets(Client client, @Nullable Etcd etcd) {
+        List<Load.Call> calls = new ArrayList<>(List.of(set(client, SMALL), set(client, LARGE)));
+        if (etcd != null) {
+            calls.add(change(SMALL, (entry, value) -> etcd.put("/y/" + entry, value)));
+        }
+        var _ = Load.once(CLIENTS, WARM_UP, calls.getFirst());
+        List<Sample> many = byMany(calls);
+        List<Sample> one = byOne(calls);
+        Sample fsync = Fsync.measure(folder);
+        rows.add(plain("disk.fsync", "write 4 KiB and force", fsync));
+        for (int i = 0; i < SIZES.length; i++) {
+            double time = (double) one.get(i).p50().toNanos()
+                    / fsync.p50().plusMillis(1).toNanos();
+            rows.add(row(
+                    "gnmi.set.1",
+                    workload(i, ONE),
+                    one.get(i),
+                    "fsync p50 + 1 ms",
+                    time,
+                    "p50 at most 1.0",
+                    time <= 1));
+            rows.add(plain("gnmi.set.64", workload(i, MANY), many.get(i)));
+        }
+        rows.add(growth("gnmi.set.growth", one));
+        if (etcd != null) {
+            besideEtcd(MANY, many, ETCD_MIN);
+            besideEtcd(ONE, one, LONE_ETCD_MIN);
+        }
+    }
+
+    private void besideEtcd(String clients, List<Sample> samples, double min) {
+        rows.add(plain("gnmi.set.etcd.peer", "etcd's puts, " + clients, samples.getLast()));
+        rows.add(beside("gnmi.set.etcd", workload(0, clients), samples.getFirst(), "etcd", samples.getLast(), min));
+    }
+
+    private void besideEcho(ServerProcess server, Client client) {
+        try (EchoProcess process = Processes.echo()) {
+            ManagedChannel channel = Client.channel(process.port());
+            byte[] message =
+                    new byte[client.get(Client.getLeaf(target(SMALL), 1)).getSerializedSize()];
+            Load.Call echo = (_, _) -> Echo.call(channel, message);
+            var _ = Load.once(CLIENTS, WARM_UP.dividedBy(4), echo);
+            List<Sample> gets = byMany(List.of(get(client, SMALL), get(client, LARGE), echo));
+            rows.add(plain("grpc.echo", MANY, gets.getLast()));
+            for (int i = 0; i < SIZES.length; i++) {
+                rows.add(beside("gnmi.get", workload(i, MANY), gets.get(i), "echo", gets.getLast(), GET_MIN));
             }
+            CostMeter.Cost least = cost(process.process().pid(), echo);
+            costs("gnmi.get", cost(server.pid(), get(client, SMALL)), least);
+            costs("gnmi.set", cost(server.pid(), set(client, SMALL)), least);
+            channel.shutdownNow();
+        }
+    }
+
+    private static CostMeter.Cost cost(long pid, Load.Call call) {
+        try (var meter = new CostMeter(pid)) {
+            var _ = Load.once(CLIENTS, METERED, call); // the agent's classes make the JVM compile some code again
+            return meter.measure(
+                    () -> Math.round(Load.once(CLIENTS, METERED, call).perSecond() * METERED.toSeconds()));
+        }
+    }
+
+    private void costs(String name, CostMeter.Cost cost, CostMeter.Cost echo) {
+        String each = "each call, " + MANY;
+        rows.add(new Row(
+                name + ".cpu", each, cost.micros(), "µs", null, "echo", cost.micros() / echo.micros(), null, null));
+        rows.add(new Row(
+                name + ".allocated",
+                each,
+                cost.bytes() / 1e3,
+                "kB",
+                null,
+                "echo",
+                cost.bytes() / echo.bytes(),
+                null,
+                null));
+    }
+
+    private void checks(Client client) {
+        List<Sample> checks = byOne(List.of(check(client, SMALL), check(client, LARGE)));
+        for (int i = 0; i < SIZES.length; i++) {
+            rows.add(plain("gnmi.check.1", workload(i, ONE), checks.get(i)));
+        }
+        rows.add(growth("gnmi.check.growth", checks));
+    }
+
+    /** A restarted server under load. Time counts from the launch of its process. */
+    private void afterStart() {
+        try (ServerProcess server = start("restarted");
+                var client = new Client(server)) {
+            Processes.addFlatModel(server);
+            client.addTarget(target(SMALL), SMALL);
+        }
+        long launched = System.nanoTime();
+        try (ServerProcess server = start("restarted");
+                var client = new Client(server)) {
+            Load.Call set = set(client, SMALL);
+            long before = values.get();
+            var _ = Load.once(
+                    CLIENTS, WARM_AT.minus(WINDOW.dividedBy(2)).minusNanos(System.nanoTime() - launched), set);
+            Sample early = Load.once(CLIENTS, WINDOW, set);
+            var _ = Load.once(CLIENTS, COLD.minusNanos(System.nanoTime() - launched), set);
+            double cold = (values.get() - before) * 1e9 / (System.nanoTime() - launched);
+            Sample steady = Load.inTurns(CLIENTS, List.of(set), TURN, 20, 16).getFirst();
+            String later = "after 50 s";
+            rows.add(new Row(
+                    "gnmi.set.start",
+                    "the first 30 s, " + MANY,
+                    cold,
+                    "calls/s",
+                    null,
+                    later,
+                    cold / steady.perSecond(),
+                    null,
+                    null));
+            rows.add(beside("gnmi.set.start", "at 20 s, " + MANY, early, later, steady, WARM_MIN));
+            rows.add(plain("gnmi.set.start", later + ", " + MANY, steady));
         }
     }
 
@@ -110,20 +193,16 @@ final class GnmiBench {
         return "flat-" + entries;
     }
 
-    private static Sample byMany(Load.Call call) {
-        return Load.run(CLIENTS, STEADY_ROUND, MEASURED, call);
+    private static String workload(int size, String clients) {
+        return SIZES[size] + " entries, " + clients;
     }
 
-    /** By one client, at all sizes. */
-    private static List<Sample> inTurns(IntFunction<Load.Call> calls) {
-        List<Load.Call> peers = IntStream.of(SIZES).mapToObj(calls).toList();
-        return Load.inTurns(peers, SLICE, (int) WARM_UP.dividedBy(SLICE), (int) MEASURED.dividedBy(SLICE));
+    private static List<Sample> byMany(List<Load.Call> calls) {
+        return Load.inTurns(CLIENTS, calls, TURN, 4, 12);
     }
 
-    private void limits(ManagedChannel channel, int bytes) {
-        byte[] message = new byte[bytes];
-        echoes.add(byMany((client, number) -> Echo.call(channel, message)));
-        fsyncs.add(Fsync.measure(folder));
+    private static List<Sample> byOne(List<Load.Call> calls) {
+        return Load.inTurns(calls, LONE_TURN, 50, 60);
     }
 
     private static Load.Call get(Client client, int entries) {
@@ -138,74 +217,36 @@ final class GnmiBench {
         };
     }
 
-    private static Load.Call setByMany(Client client, int entries) {
-        String target = target(entries);
-        return (number, call) ->
-                client.setLeaf(target, number * (entries / CLIENTS), "changed " + call + " by " + number);
-    }
-
-    private static Load.Call set(Client client, int entries) {
+    private Load.Call set(Client client, int entries) {
         return change(entries, (entry, value) -> client.setLeaf(target(entries), entry, value));
     }
 
-    private static Load.Call check(Client client, int entries) {
+    private Load.Call check(Client client, int entries) {
         return change(entries, (entry, value) -> client.checkLeaf(target(entries), entry, value));
     }
 
     /** Each call gives another value to an entry that is no neighbour of the one before. */
-    private static Load.Call change(int entries, BiConsumer<Integer, String> leaf) {
-        var calls = new AtomicLong();
+    private Load.Call change(int entries, BiConsumer<Integer, String> leaf) {
         return (_, _) -> {
-            long call = calls.getAndIncrement();
+            long call = values.getAndIncrement();
             leaf.accept((int) (call * STRIDE % entries), "new " + call);
         };
     }
 
-    private List<Row> rows() {
-        Sample echo = best(echoes);
-        Sample fsync = best(fsyncs);
-        double limit = fsync.p50().plusMillis(1).toNanos();
-        List<Row> rows = new ArrayList<>();
-        rows.add(row("disk.fsync", "write 4 KiB and force", fsync, "-", 1, null, null));
-        rows.add(row("grpc.echo", CLIENTS + " clients", echo, "-", 1, null, null));
-        for (int i = 0; i < SIZES.length; i++) {
-            String one = SIZES[i] + " entries, 1 client";
-            String many = SIZES[i] + " entries, " + CLIENTS + " clients";
-            double time = sets.get(i).p50().toNanos() / limit;
-            rows.add(beside(echo, "gnmi.get", many, gets.get(i), GET_MIN));
-            rows.add(row("gnmi.set.1", one, sets.get(i), "fsync p50 + 1 ms", time, "p50 at most 1.0", time <= 1));
-            rows.add(row(
-                    "gnmi.set.64",
-                    many,
-                    setsByMany.get(i),
-                    "echo",
-                    setsByMany.get(i).perSecond() / echo.perSecond(),
-                    null,
-                    null));
-            rows.add(row("gnmi.check.1", one, checks.get(i), "-", 1, null, null));
-        }
-        rows.addAll(besideEtcd);
-        rows.add(growth("gnmi.set.growth", sets));
-        rows.add(growth("gnmi.check.growth", checks));
-        return rows;
-    }
-
-    private static Row beside(Sample echo, String name, String workload, Sample times, double min) {
-        double ratio = times.perSecond() / echo.perSecond();
-        return row(name, workload, times, "echo", ratio, "at least " + min, ratio >= min);
+    private static Row beside(String name, String workload, Sample times, String baseline, Sample peer, double min) {
+        double ratio = times.perSecond() / peer.perSecond();
+        return row(name, workload, times, baseline, ratio, "at least " + min, ratio >= min);
     }
 
     private static Row growth(String name, List<Sample> bySize) {
-        Sample large = bySize.getLast();
+        Sample large = bySize.get(1);
         double growth = large.costAgainst(bySize.getFirst());
-        String against = SIZES[SIZES.length - 1] + " against " + SIZES[0];
+        String against = LARGE + " against " + SMALL;
         return row(name, against, large, "mean of the smaller", growth, "at most " + GROWTH_MAX, growth <= GROWTH_MAX);
     }
 
-    private static Sample best(List<Sample> samples) {
-        return samples.stream()
-                .max((a, b) -> Double.compare(a.perSecond(), b.perSecond()))
-                .orElseThrow();
+    private static Row plain(String name, String workload, Sample times) {
+        return row(name, workload, times, "-", 1, null, null);
     }
 
     private static Row row(

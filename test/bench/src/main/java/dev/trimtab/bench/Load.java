@@ -38,38 +38,59 @@ final class Load {
             steady = rate > best * GROWTH ? 0 : steady + 1;
             best = Math.max(best, rate);
         }
-        return once(clients, measured, call);
+        Sample sample =
+                inTurns(clients, List.of(call), measured.dividedBy(2), 0, 2).getFirst();
+        return sample.checkedBy(best, sample.perSecond());
     }
 
     /**
-     * Lets one client make the calls of several peers that are to be compared, in turns, so that all of them see the same machine, code
+     * Lets {@code clients} make the calls of several peers that are to be compared, in turns, so that all of them see the same machine, code
      * that is as warm, and caches that the others have used: a slice of time for each in a round, and each round begins with another.
      *
      * @param warmUp rounds that do not count
-     * @return what each peer measured over all {@code rounds}
+     * @return what each peer measured over all {@code rounds}, of which there are at least two; unsteady if their halves differ
      */
-    static List<Sample> inTurns(List<Call> peers, Duration slice, int warmUp, int rounds) {
-        Callable<List<Sample>> turns = () -> turns(peers, slice, warmUp, rounds);
-        return onVirtualThreads(List.of(turns)).getFirst();
-    }
-
-    private static List<Sample> turns(List<Call> peers, Duration slice, int warmUp, int rounds) {
-        List<LongStream.Builder> times =
-                peers.stream().map(_ -> LongStream.builder()).toList();
+    static List<Sample> inTurns(int clients, List<Call> peers, Duration slice, int warmUp, int rounds) {
+        List<List<Slice>> slices =
+                peers.stream().<List<Slice>>map(_ -> new ArrayList<>()).toList();
         for (int round = 0; round < warmUp + rounds; round++) {
             for (int i = 0; i < peers.size(); i++) {
                 int peer = (round + i) % peers.size();
-                LongStream.Builder counted = round < warmUp ? LongStream.builder() : times.get(peer);
-                calls(0, System.nanoTime() + slice.toNanos(), peers.get(peer), counted);
+                Slice measured = slice(clients, slice, peers.get(peer));
+                if (round >= warmUp) {
+                    slices.get(peer).add(measured);
+                }
             }
         }
-        return times.stream()
-                .map(counted -> Sample.ofOneByOne(counted.build().toArray()))
+        return slices.stream()
+                .map(all -> sum(all).checkedBy(
+                                sum(all.subList(0, rounds / 2)).perSecond(),
+                                sum(all.subList(rounds / 2, rounds)).perSecond()))
                 .toList();
+    }
+
+    /** The same with one client. */
+    static List<Sample> inTurns(List<Call> peers, Duration slice, int warmUp, int rounds) {
+        return inTurns(1, peers, slice, warmUp, rounds);
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Slice(long[] nanos, Duration elapsed) {}
+
+    private static Sample sum(List<Slice> slices) {
+        return Sample.of(
+                slices.stream()
+                        .flatMapToLong(slice -> LongStream.of(slice.nanos()))
+                        .toArray(),
+                slices.stream().map(Slice::elapsed).reduce(Duration.ZERO, Duration::plus));
     }
 
     /** Lets {@code clients} call for a time, without a warm-up. */
     static Sample once(int clients, Duration time, Call call) {
+        return sum(List.of(slice(clients, time, call)));
+    }
+
+    private static Slice slice(int clients, Duration time, Call call) {
         long start = System.nanoTime();
         long end = start + time.toNanos();
         List<Callable<long[]>> running = new ArrayList<>();
@@ -83,7 +104,7 @@ final class Load {
         }
         long[] times =
                 onVirtualThreads(running).stream().flatMapToLong(LongStream::of).toArray();
-        return Sample.of(times, Duration.ofNanos(System.nanoTime() - start));
+        return new Slice(times, Duration.ofNanos(System.nanoTime() - start));
     }
 
     /** Runs all of it at once, as the server runs its callers. */
@@ -105,7 +126,7 @@ final class Load {
 
     private static void calls(int client, long end, Call call, LongStream.Builder times) {
         int number = 0;
-        for (long now = System.nanoTime(); now < end; ) {
+        for (long now = System.nanoTime(); number == 0 || now < end; ) {
             call.send(client, number++);
             long after = System.nanoTime();
             times.add(after - now);

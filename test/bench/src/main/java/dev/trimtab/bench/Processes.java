@@ -1,10 +1,10 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.app.Main;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The server and the echo, each in a process of its own, on this class path, which has the bench's model. */
 final class Processes {
@@ -29,7 +27,7 @@ final class Processes {
 
     private Processes() {}
 
-    /** With the collector's goal that {@code ./trimtab up} sets. */
+    /** With the options of {@code ./trimtab up}, but without its cache. */
     static ServerProcess server(Path folder, String... options) {
         return ServerProcess.start(serverCommand(options), folder, Map.of());
     }
@@ -60,24 +58,35 @@ final class Processes {
     static List<String> serverCommand(String... options) {
         List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx4g", "-XX:MaxGCPauseMillis=20"));
         command.addAll(QUIET);
-        command.addAll(opens());
+        command.add("@" + home().resolve("distribution/server.options"));
         command.addAll(List.of(options));
         command.addAll(List.of("-cp", CLASS_PATH, "dev.trimtab.app.Main"));
         return command;
     }
 
-    /** What the server's own jar opens to the libraries that need it; {@code java -cp} does not read it from the manifest. */
-    private static List<String> opens() {
-        try (InputStream list = Main.class.getResourceAsStream("/dev/trimtab/store/raft/opens.txt")) {
-            String packages =
-                    new String(Objects.requireNonNull(list, "opens.txt").readAllBytes(), StandardCharsets.UTF_8);
-            return Pattern.compile("\\s+")
-                    .splitAsStream(packages.strip())
-                    .flatMap(name -> Stream.of("--add-opens", name + "=ALL-UNNAMED"))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the list of opened packages cannot be read", e);
+    /** The command of users, with its options and its trained cache. Its server needs {@link #addFlatModel}. */
+    static List<String> up() {
+        return List.of(
+                "env",
+                "TRIMTAB_JAVA_OPTIONS=-Xmx4g " + CostMeter.ON_LOOPBACK,
+                home().resolve("trimtab").toString(),
+                "up");
+    }
+
+    static void addFlatModel(ServerProcess server) {
+        ObjectNode model = JsonNodeFactory.instance.objectNode();
+        model.putArray("source")
+                .addObject()
+                .put("file-name", "flat.yang")
+                .put("implemented", true)
+                .put("text", new FlatPlugin().describe().sources().getFirst().text());
+        try (var api = new AdminClient(server)) {
+            api.send("PUT", "/api/v1/models/flat/1.0.0", model.toString());
         }
+    }
+
+    private static Path home() {
+        return Path.of(Objects.requireNonNull(System.getProperty("trimtab.home"), "run the bench as ./trimtab bench"));
     }
 
     /** What a program of the bench, in a new process, prints in its one line. */
@@ -119,7 +128,7 @@ final class Processes {
     /** @param program prints its port as {@link Echo} does */
     static EchoProcess echo(Class<?> program) {
         try {
-            List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx1g"));
+            List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx1g", CostMeter.ON_LOOPBACK));
             command.addAll(QUIET);
             command.addAll(List.of("-cp", CLASS_PATH, program.getName()));
             Process process = new ProcessBuilder(command)

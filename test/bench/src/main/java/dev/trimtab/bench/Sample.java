@@ -13,8 +13,17 @@ import java.util.stream.LongStream;
  * @param perSecond completed calls a second
  * @param p50 median time of a call
  * @param p99 time that 99 of 100 calls stay below
+ * @param isUnsteady whether the rate was seen to change while it was measured
  */
-record Sample(double perSecond, Duration p50, Duration p99) {
+record Sample(double perSecond, Duration p50, Duration p99, boolean isUnsteady) {
+    /** Two rates that differ by more are not the same. */
+    private static final double STEADY = 1.1;
+
+    /** The same, and unsteady if two rates of the same load differ. */
+    Sample checkedBy(double earlier, double later) {
+        return new Sample(
+                perSecond, p50, p99, isUnsteady || Math.max(earlier, later) > STEADY * Math.min(earlier, later));
+    }
 
     /** How many times what a call costs here, on the average, is what one costs there. */
     double costAgainst(Sample other) {
@@ -35,7 +44,8 @@ record Sample(double perSecond, Duration p50, Duration p99) {
         return new Sample(
                 nanos.length / (elapsed.toNanos() / 1e9),
                 Duration.ofNanos(nanos[nanos.length / 2]),
-                Duration.ofNanos(nanos[(int) (nanos.length * 0.99)]));
+                Duration.ofNanos(nanos[(int) (nanos.length * 0.99)]),
+                false);
     }
 
     /** The one with the most calls a second. */
