@@ -49,6 +49,7 @@ final class GnmiBench {
     }
 
     List<Row> run() {
+        Sample warm;
         try (ServerProcess server = start("server");
                 var client = new Client(server);
                 Etcd etcd = Etcd.start(folder.resolve("etcd")).orElse(null)) {
@@ -56,11 +57,11 @@ final class GnmiBench {
             for (int entries : SIZES) {
                 client.addTarget(target(entries), entries);
             }
-            sets(client, etcd);
+            warm = sets(client, etcd);
             besideEcho(server, client);
             checks(client); // last: code that was compiled for dry runs makes commits slower for a while
         }
-        afterStart(); // the client's own code is warm by now
+        afterStart(warm); // the client's own code is warm by now
         return rows;
     }
 
@@ -68,7 +69,8 @@ final class GnmiBench {
         return ServerProcess.start(Processes.up(), folder.resolve(name), Map.of());
     }
 
-    private void sets(Client client, @Nullable Etcd etcd) {
+    /** Returns the rate of many clients. */
+    private Sample sets(Client client, @Nullable Etcd etcd) {
         List<Load.Call> calls = new ArrayList<>(List.of(set(client, SMALL), set(client, LARGE)));
         if (etcd != null) {
             calls.add(change(SMALL, (entry, value) -> etcd.put("/y/" + entry, value)));
@@ -96,6 +98,7 @@ final class GnmiBench {
             besideEtcd(MANY, many, ETCD_MIN);
             besideEtcd(ONE, one, LONE_ETCD_MIN);
         }
+        return many.getFirst();
     }
 
     private void besideEtcd(String clients, List<Sample> samples, double min) {
@@ -155,7 +158,7 @@ final class GnmiBench {
     }
 
     /** A restarted server under load. Time counts from the launch of its process. */
-    private void afterStart() {
+    private void afterStart(Sample warm) {
         try (ServerProcess server = start("restarted");
                 var client = new Client(server)) {
             Processes.addFlatModel(server);
@@ -171,20 +174,21 @@ final class GnmiBench {
             Sample early = Load.once(CLIENTS, WINDOW, set);
             var _ = Load.once(CLIENTS, COLD.minusNanos(System.nanoTime() - launched), set);
             double cold = (values.get() - before) * 1e9 / (System.nanoTime() - launched);
-            Sample steady = Load.inTurns(CLIENTS, List.of(set), TURN, 20, 16).getFirst();
-            String later = "after 50 s";
+            Sample late = Load.inTurns(CLIENTS, List.of(set), TURN, 20, 16).getFirst();
+            Sample steady = Sample.best(List.of(late, warm)); // a machine that slows down must not meet the goal
+            String baseline = "the steady rate";
             rows.add(new Row(
                     "gnmi.set.start",
                     "the first 30 s, " + MANY,
                     cold,
                     "calls/s",
                     null,
-                    later,
+                    baseline,
                     cold / steady.perSecond(),
                     null,
                     null));
-            rows.add(beside("gnmi.set.start", "at 20 s, " + MANY, early, later, steady, WARM_MIN));
-            rows.add(plain("gnmi.set.start", later + ", " + MANY, steady));
+            rows.add(beside("gnmi.set.start", "at 20 s, " + MANY, early, baseline, steady, WARM_MIN));
+            rows.add(plain("gnmi.set.start", "after 50 s, " + MANY, late));
         }
     }
 
