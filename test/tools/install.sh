@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [mkdocs]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [mkdocs]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -39,6 +39,8 @@ FLIT=3.12.0        # builds the Python client
 MKDOCS=1.6.1       # builds the manual; with it, what turns the pages into HTML:
 WITH_MKDOCS='Markdown==3.11.5 pymdown-extensions==14.0.1 Jinja2==3.1.6'
 OSMOCORE=1.7.0-3   # Debian 12's; its osmo-auc-gen judges Milenage
+NETCONFD=2.13-1    # Debian 12's; with it, the client that reads it for the tests:
+NCCLIENT=0.7.1
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -256,6 +258,25 @@ install_prometheus() {
     runs prometheus "$tools/bin/prometheus" --version && runs prometheus "$tools/bin/prometheus-alertmanager" --version
 }
 
+# netconfd, OpenSSH's server and ncclient. The packages are only unpacked, so that no service is started. test/tools/netconfd.sh runs them.
+install_netconfd() {
+    need netconfd apt-get && need netconfd micromamba && need netconfd python3 || return 1
+    local package folder=$tools/netconfd
+    local packages=("netconfd=$NETCONFD" "libyuma2=$NETCONFD" "libyuma-base=$NETCONFD" openssh-server openssh-client libwrap0 libnsl2 libssh2-1 libxml2)
+    (cd "$work" && { logged apt-get download "${packages[@]}" || { logged apt-get update && logged apt-get download "${packages[@]}"; }; }) ||
+        { cannot netconfd "apt-get did not get it, see $log"; return 1; }
+    for package in "${packages[@]}"; do
+        dpkg-deb -x "$work/${package%=*}_"*.deb "$folder" || return 1
+    done
+    logged micromamba create -y -p "$folder/bubblewrap" -c conda-forge "bubblewrap=$BUBBLEWRAP" ||
+        { cannot netconfd "micromamba did not install bubblewrap, see $log"; return 1; }
+    logged python3 -m venv "$folder/venv" &&
+        logged "$folder/venv/bin/python" -m pip install --quiet --disable-pip-version-check "ncclient==$NCCLIENT" ||
+        { cannot netconfd "pip did not install ncclient, see $log"; return 1; }
+    ln -sfn ../netconfd/usr/sbin/netconfd "$tools/bin/netconfd"
+    runs netconfd "$folder/venv/bin/python" -c 'import ncclient.manager'
+}
+
 # The packages are only unpacked, so that no root is needed.
 install_osmo-auc-gen() {
     need osmo-auc-gen apt-get || return 1
@@ -375,6 +396,7 @@ version_of() {
         ruff) echo $RUFF ;;
         mkdocs) echo $MKDOCS ;;
         helm) echo $HELM ;;
+        netconfd) echo $NETCONFD ;;
         osmo-auc-gen) echo $OSMOCORE ;;
         yanglint | chromium | prometheus | umoci) echo distribution ;;
     esac
@@ -397,11 +419,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | mkdocs) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen mkdocs"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | mkdocs) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd mkdocs"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen mkdocs gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd mkdocs gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"
