@@ -36,6 +36,7 @@
     <module>server/store</module>
     <module>server/api</module>
     <module>server/southbound</module>
+    <module>server/netconf</module>
     <module>server/plugins</module>
     <module>server/features</module>
     <module>server/features/approvals</module>
@@ -129,6 +130,8 @@
     <serverlessworkflow.version>7.13.4.Final</serverlessworkflow.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <!-- That of JGit. -->
+    <sshd.version>2.19.0</sshd.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <yang-models.version>14.0.20</yang-models.version>
     <yangtools.version>14.0.23</yangtools.version>
@@ -422,6 +425,11 @@
       </dependency>
       <dependency>
         <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-netconf</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-southbound</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -655,6 +663,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.sshd</groupId>
+        <artifactId>sshd-osgi</artifactId>
+        <version>${sshd.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jgit</groupId>

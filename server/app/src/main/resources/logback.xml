@@ -10,6 +10,8 @@
   <!-- Ratis warns of each message to a member that is away. The server logs who leads, and why a member has stopped. -->
   <logger name="org.apache.ratis" level="${trimtab.raft.log.level:-ERROR}"/>
   <logger name="org.apache.ratis.server.RaftServer$Division" level="${trimtab.raft.log.level:-OFF}"/>
+  <!-- Why an SSH connection has failed is in the state of its target. -->
+  <logger name="org.apache.sshd" level="ERROR"/>
   <logger name="io.javalin" level="WARN"/>
   <!-- Why a start fails is said once, by the server. -->
   <logger name="io.javalin.Javalin" level="OFF"/>

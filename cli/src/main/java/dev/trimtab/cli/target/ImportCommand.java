@@ -1,5 +1,7 @@
 package dev.trimtab.cli.target;
 
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.cli.common.DeviceAddress;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -45,7 +47,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--address", paramLabel = "HOST", description = "where the device is, for a new target")
     private String address = "";
 
-    @Option(names = "--port", paramLabel = "PORT", description = "its port; 9339 when left out")
+    @Option(names = "--port", paramLabel = "PORT", description = "its port; 9339 when left out, or 830 with --netconf")
     private int port;
 
     @Option(names = "--model", paramLabel = "NAME/VERSION", description = "the model of a new target")
@@ -57,10 +59,13 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "how it wants its gNMI: ios-xe, ios-xr, sr-linux or sonic")
+            description = "its dialect: ios-xe, ios-xr, sr-linux or sonic; netconf-1.0 or netconf-minimal")
     private String profile = "";
 
-    @Option(names = "--no-tls", description = "the device does not speak TLS")
+    @Option(names = "--netconf", description = "the device speaks NETCONF, not gNMI")
+private boolean netconf;
+
+@Option(names = "--no-tls", description = "the device does not speak TLS")
     private boolean plain;
 
     @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, where the target has several")
@@ -91,7 +96,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        String query = backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend, StandardCharsets.UTF_8);
+        if (netconf && address.isEmpty()) { throw new WrongInputException("--netconf is for a new target, and needs --address"); }
+String query = backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend, StandardCharsets.UTF_8);
         String url = ResourceUrls.target(target) + "/import" + query;
         try (ApiClient api = server.connect()) {
             if (!address.isEmpty()) {
@@ -141,13 +147,14 @@ public final class ImportCommand implements Callable<Integer> {
     private ObjectNode settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
-            throw new dev.trimtab.client.WrongInputException(
+            throw new WrongInputException(
                     "--model is the name and the version, such as openconfig/1.0.0");
         }
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         settings.put("name", target).put("model", parts[0]).put("version", parts[1]);
         ObjectNode connection = settings.putObject("connection").put("address", address);
-        if (port != 0) {
+        if (netconf) { connection.put("protocol", "netconf").put("port", DeviceAddress.PORT); }
+if (port != 0) {
             connection.put("port", port);
         }
         if (plain) {

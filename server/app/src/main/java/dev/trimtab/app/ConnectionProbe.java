@@ -1,5 +1,7 @@
 package dev.trimtab.app;
 
+import java.io.IOException;
+import dev.trimtab.netconf.NetconfProbe;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.api.platform.Platform;
@@ -88,22 +90,26 @@ record ConnectionProbe(Platform platform, ServerCredentials credentials) {
                                 : calls)
                         .git(url, login);
             }
-            case "gnmi" -> {
+            case "gnmi", "netconf" -> {
                 refuse(query, protocol, "url", "credentials");
                 String name = Objects.requireNonNullElse(query.text("backend"), BackendId.DEFAULT);
                 ConnectionSettings settings = backend(wanted, target, name)
                         .filter(one -> backend(system, target, name).equals(Optional.of(one)))
                         .orElseThrow(() -> new BackendRefusedException(target + " has no such backend on the network"));
-                GnmiProbe.Result result = GnmiProbe.of(settings, source);
+                if (settings.netconf() != null) { yield netconf(settings, source); }
+GnmiProbe.Result result = GnmiProbe.of(settings, source);
                 yield result.answers()
                         ? ConnectionOutcome.ok(result.message())
                         : ConnectionOutcome.failed(result.message());
             }
-            default -> throw Json.malformed("protocol is one of http, kubernetes, git and gnmi");
+            default -> throw Json.malformed("protocol is one of http, kubernetes, git, gnmi and netconf");
         };
     }
 
-    private static void refuse(Query query, String protocol, String... parameters) {
+    private static ConnectionOutcome netconf(ConnectionSettings settings, CredentialSource source) {
+try { return ConnectionOutcome.ok(new NetconfProbe(settings, source).describe()); } catch (IOException e) { return ConnectionOutcome.failed(String.valueOf(e.getMessage())); } }
+
+private static void refuse(Query query, String protocol, String... parameters) {
         for (String parameter : parameters) {
             if (query.text(parameter) != null) {
                 throw Json.malformed("the protocol " + protocol + " takes no " + parameter);
@@ -112,7 +118,7 @@ record ConnectionProbe(Platform platform, ServerCredentials credentials) {
     }
 
     /** No list limits backends, so only one that is configured is asked. */
-    private static Optional<ConnectionSettings> backend(TargetView system, TargetId target, String name) {
+    static Optional<ConnectionSettings> backend(TargetView system, TargetId target, String name) {
         return new TargetCatalog(system.snapshot().served())
                 .find(target, system.snapshot().root())
                 .map(settings -> settings.backends().get(name))

@@ -1,5 +1,7 @@
 package dev.trimtab.app;
 
+import dev.trimtab.core.southbound.backend.Connector;
+import dev.trimtab.netconf.NetconfConnector;
 import dev.trimtab.api.audit.AuditBackup;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.feature.Feature;
@@ -126,12 +128,14 @@ final class Services implements AutoCloseable {
     }
 
     private Southbound southbound(AdapterHost host, Host node) {
-        var connector = new GnmiConnector(
+        var gnmi = new GnmiConnector(
                 credentials(),
                 config.limits().messageBytesMax(),
                 host,
                 target -> targets.find(target).map(TargetView::model));
-        var southbound = new Southbound(
+        var netconf = parts.keep(new NetconfConnector(credentials(), config.limits().messageBytesMax(), standby.store(), target -> targets.find(target).map(TargetView::model)));
+Connector connector = (target, settings, onSession) -> (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession);
+var southbound = new Southbound(
                 standby.store(),
                 targets,
                 connector,

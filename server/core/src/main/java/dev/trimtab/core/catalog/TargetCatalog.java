@@ -1,5 +1,6 @@
 package dev.trimtab.core.catalog;
 
+import dev.trimtab.core.target.NetconfProfile;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -176,8 +177,7 @@ public final class TargetCatalog {
                 new ConnectionSettings.Messages(
                         profile.messageBytesMax(), Boolean.parseBoolean(leaf(leaves, "/send-in-parts"))),
                 deletes,
-                null,
-                profile);
+                null, profile, "netconf".equals(optional(leaves, "/protocol")) ? NetconfProfile.of(leaf(leaves, "/profile"), name -> Optional.ofNullable(optional(leaves, "/netconf/" + name))) : null);
     }
 
     private static Map<String, String> options(Map<Path, List<String>> leaves) {

@@ -23,7 +23,7 @@ final class AdapterActions {
                 .sorted(Comparator.comparing(one -> one.id().name()))
                 .toList()) {
             Optional<Backend> backend = controller.backend();
-            Optional<Set<Path>> offered = backend.flatMap(Backend::actions);
+            Optional<Set<Path>> offered = backend.flatMap(one -> one.actions(action));
             if (offered.isEmpty()) {
                 return Optional.of(_ -> {
                     throw new Failure.Unavailable("the backend of " + controller.id(), RETRY).asException();

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.core.action.ActionHandler;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.southbound.backend.Remark;
@@ -91,4 +92,7 @@ public interface Backends {
      * @param status empty while the backend has not answered
      */
     record Standing(String backend, Optional<TargetResult.Status> status, boolean isConnected) {}
+
+/** Asks the backends that do not report by themselves for their state; false if there are none. */
+default boolean refresh(TargetId target, List<Path> paths) { return false; }
 }

@@ -305,7 +305,14 @@ public final class Southbound implements Backends, AutoCloseable {
         return AdapterActions.find(backends(target), action);
     }
 
-    @Override
+    @Override public boolean refresh(TargetId target, List<Path> paths) {
+boolean isAsked = false;
+if (drives(target)) {
+for (BackendController controller : backends(target)) { isAsked |= controller.backend().map(backend -> backend.refresh(paths)).orElse(false); }
+}
+return isAsked; }
+
+@Override
     public boolean drives(TargetId target) {
         return !targets.backends(target).isEmpty();
     }

@@ -7,13 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to reach a backend, a gNMI server.
+ * How to reach a backend, a gNMI or NETCONF server.
  *
  * @param addresses names or addresses, at least one; they are tried in turn
  * @param port 1 to 65535; 0 for an adapter inside the server
  * @param exclusive whether all that the backend has configured is this target's, and may be replaced as a whole
  * @param deletesOnRemoval whether an adapter deletes the target's objects at its systems when the target is removed
  * @param adapter the adapter inside the server that is the backend; null for one that is reached over the network
+ * @param netconf null unless the backend speaks NETCONF
  */
 public record ConnectionSettings(
         List<String> addresses,
@@ -26,7 +27,7 @@ public record ConnectionSettings(
         Messages messages,
         boolean deletesOnRemoval,
         @Nullable Embedded adapter,
-        DeviceProfile profile) {
+        DeviceProfile profile, @Nullable NetconfProfile netconf) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
     }
@@ -52,7 +53,7 @@ public record ConnectionSettings(
                 messages,
                 false,
                 null,
-                DeviceProfile.STANDARD);
+                DeviceProfile.STANDARD, null);
     }
 
     /** Settings for an adapter inside the server. Its name stands in the place of an address. */
@@ -69,7 +70,7 @@ public record ConnectionSettings(
                 Messages.UNBOUNDED,
                 deletesOnRemoval,
                 adapter,
-                DeviceProfile.STANDARD);
+                DeviceProfile.STANDARD, null);
     }
 
     /** An adapter inside the server, with all that it is started with. */

@@ -55,7 +55,7 @@ public record DeviceProfile(
     /** The profile with a name of the system model's leaf {@code profile}. */
     public static DeviceProfile named(String name) {
         return switch (name) {
-            case "standard" -> STANDARD;
+            case "standard", "netconf-1.0", "netconf-minimal" -> STANDARD;
             case "ios-xe" ->
                 new DeviceProfile(
                         "rfc7951", ModuleNames.RFC7951, Encoding.JSON_IETF, "", GetType.CONFIG, false, ANY_SIZE);

@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import java.time.Instant;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -31,6 +32,7 @@ public final class RevisionMarks implements AdmissionCheck {
     private final Table<String> locks;
     private final Targets targets;
     private final Jumps jumps;
+private final ConfigStore store;
 
     /** @param cancels whether it takes back the revision before it, which was not confirmed */
     private record Undo(long revision, boolean cancels) {
@@ -45,7 +47,8 @@ public final class RevisionMarks implements AdmissionCheck {
     }
 
     public RevisionMarks(ConfigStore store, Targets targets) {
-        this.jumps = store.jumps();
+        this.store = store;
+this.jumps = store.jumps();
         this.marks = new Table<>(store, "undos/", Codec.lines(Undo::line, Undo::parse));
         this.locks = CommitRecord.locks(store);
         this.targets = targets;
@@ -96,15 +99,22 @@ public final class RevisionMarks implements AdmissionCheck {
     public boolean isUnconfirmed(TargetId target, Revision revision) {
         // The lock first: the undo removes it in the entry that adds its mark.
         boolean isPending = isLocked(target)
-                && targets.find(target)
-                        .filter(view -> view.snapshot().revision().compareTo(revision) > 0)
-                        .isEmpty();
+                && isNewest(target, revision);
         List<Undo> undos = undos(target);
         long next = jumps.revisions(target).next(revision.value());
         return isPending || isForgotten(undos, revision) || undos.contains(new Undo(next, true));
     }
 
-    /** Whether a commit that changes, adds or removes the target waits for its confirmation. */
+    /** The deadline of the commit that locks a target, unless the target is past this revision. */
+public Optional<Instant> deadline(TargetId target, Revision revision) {
+return CommitRecord.of(target, store).filter(_ -> isNewest(target, revision)).map(stored -> stored.commit().deadline());
+}
+
+private boolean isNewest(TargetId target, Revision revision) {
+return targets.find(target).filter(view -> view.snapshot().revision().compareTo(revision) > 0).isEmpty();
+}
+
+/** Whether a commit that changes, adds or removes the target waits for its confirmation. */
     public boolean isLocked(TargetId target) {
         return locks.find(target.value()).isPresent();
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.data;
 
+import java.util.function.Supplier;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.EntityTag;
 import dev.trimtab.api.rest.http.Fingerprints;
@@ -62,8 +63,7 @@ public final class ModelReads {
     public void get(Context ctx, Principal principal) {
         Query query = urls.query(ctx, Configurations.OF_ONE, PARAMETERS, ListPages.PARAMETERS);
         Media media = Media.accepted(ctx);
-        ModelRequest request = ModelRequest.of(
-                ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
+        ModelRequest request = request(ctx, query, principal);
         Content content = content(query);
         boolean defaults = query.truth("defaults", true);
         int depth = (int) query.number("depth", 0, DEPTH_MAX, 0);
@@ -102,7 +102,13 @@ public final class ModelReads {
         }
     }
 
-    private static VisibleTarget fields(Query query, ModelRequest request) {
+    private ModelRequest request(Context ctx, Query query, Principal principal) {
+Supplier<ModelRequest> read = () -> ModelRequest.of(ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
+ModelRequest request = read.get();
+return configurations.refresh(request.visible(), request.path(), content(query)) ? read.get() : request;
+}
+
+private static VisibleTarget fields(Query query, ModelRequest request) {
         String fields = query.text("fields");
         if (fields == null) {
             return request.visible();

@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.node;
 
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
@@ -86,4 +88,7 @@ public final class Configurations {
     public VisibleTarget present(Principal principal, TargetId target) {
         return reads.read(principal, Action.READ, target);
     }
+
+/** See {@link ReadService#refresh}. */
+public boolean refresh(VisibleTarget visible, Path path, Content content) { return reads.refresh(visible, List.of(path), content); }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.backend;
 
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.core.action.ActionCall;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.model.Path;
@@ -28,12 +29,15 @@ public interface Backend extends AutoCloseable {
     /**
      * Makes one atomic change; returns when the backend has confirmed all of it.
      *
-     * @throws BackendRefusedException when the backend will not have it; nothing was changed
+     * @throws BackendRefusedException when the backend will not have it; nothing was changed, unless the refusal is partial
      * @throws BackendUnavailableException when the backend did not answer or cannot now; it may or may not have changed
      */
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
-    /** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
+    /** Present if the backend can undo a change by itself in this session. */
+default Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException { return Optional.empty(); }
+
+/** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
     default boolean arbitrates() {
         return true;
     }
@@ -137,7 +141,10 @@ public interface Backend extends AutoCloseable {
         return Optional.of(Set.of());
     }
 
-    /**
+    /** As {@link #actions()}, which may then leave out all but one: a device has as many as its model. */
+default Optional<Set<Path>> actions(SchemaAction wanted) { return actions(); }
+
+/**
      * Carries out one of its {@link #actions}, and gives the output as JSON. May be asked from any thread.
      *
      * @throws dev.trimtab.engine.failure.FailureException when the adapter refuses, fails or is away
@@ -162,6 +169,14 @@ public interface Backend extends AutoCloseable {
      * session at the latest. Returns at once. However much is told, it takes no time from {@link #set}.
      */
     void follow(Path path, ReportListener follower);
+
+/**
+ * Asks a backend that does not report by itself for its state at some paths. May be called from any thread, and waits for a few seconds
+ * at most.
+ *
+ * @return whether the follower may have been told something
+ */
+default boolean refresh(List<Path> paths) { return false; }
 
     @Override
     void close();

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.reconcile;
 
+import dev.trimtab.core.southbound.backend.RollbackTimer;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.connections.Backoff;
@@ -56,7 +57,12 @@ public final class Reconciler implements Runnable {
             "the change has destructive effects, so this backend gets it when its commit is confirmed";
     private static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
-    private final BackendId id;
+    private static final String OVERDUE = "the commit was not confirmed in time; the device waits for its undo";
+private static final String TIMED = "as a confirmed commit: the device undoes it if the deadline passes or the connection is lost first";
+private static final String UNTIMED = "without a confirmed commit on the device: only the server can undo it";
+
+private final Context context;
+private final BackendId id;
     private final ModelId model;
     private final Targets targets;
     private final boolean exclusive;
@@ -96,7 +102,13 @@ public final class Reconciler implements Runnable {
     /** What was reported of master arbitration; null before the first change. */
     private @Nullable Boolean arbitrates;
 
-    private long session;
+    /** Null unless the device waits for a confirmation. */
+private @Nullable TimedCommit timed;
+
+/** Whether it is a NETCONF device without confirmed commits. */
+private boolean lacksTimer;
+
+private long session;
     private int unanswered;
 
     /**
@@ -105,7 +117,8 @@ public final class Reconciler implements Runnable {
      */
     public Reconciler(
             Context context, Backend backend, Backlog backlog, long term, Runnable onApplied, Runnable compare) {
-        this.id = context.id();
+        this.context = context;
+this.id = context.id();
         this.model = context.settings().model();
         this.targets = context.targets();
         this.results = context.results();
@@ -177,6 +190,7 @@ public final class Reconciler implements Runnable {
         }
         if (present != session) {
             session = present;
+timed = null;
             applied = null;
             doubt = corrects ? doubt : "the backend has not been compared since it was connected";
             adapterResults.lostTrack();
@@ -194,7 +208,8 @@ public final class Reconciler implements Runnable {
     }
 
     private long reconcile(TargetSnapshot intended, Instant now) throws InterruptedException {
-        Backlog.Waiting waiting = backlog.waiting();
+        if (timed != null) { return follow(timed); }
+Backlog.Waiting waiting = backlog.waiting();
         TargetSnapshot from = applied;
         if (from == null
                 || waiting.whole()
@@ -213,7 +228,31 @@ public final class Reconciler implements Runnable {
         return send(to, waiting, true, now);
     }
 
-    /** @param followsSteps whether the steps that wait name everything in which the backend differs */
+    private long follow(TimedCommit commit) throws InterruptedException {
+timed = null;
+try {
+ switch (commit.follow()) {
+  case WAITING -> timed = commit;
+  case KEPT -> confirmed(commit.sent().configuration(), commit.sent().steps(), commit.sent().plan());
+  case UNDONE -> { applied = null; report.pending(); backlog.signal(); }
+ }
+ return CONFIRMATION_POLL.toMillis();
+} catch (BackendUnavailableException e) { return unavailable(e); }
+}
+
+/** The result is isolated, so the store still knows what the device had before. */
+private long sendTimed(TimedCommit commit) throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+TargetSnapshot intended = commit.sent().configuration();
+if (!held.sending(intended)) { return 0; }
+observedSet(intended, commit.sent().plan().change(), commit.sent().steps(), commit);
+timed = commit;
+note(new TargetResult(id, intended.transaction(), intended.revision(), TargetResult.Status.APPLIED, clock.instant(), TIMED).isolated());
+if (!doubt.isEmpty()) { report.unverified(doubt); }
+report.applied(intended.revision(), lateSets.threaten(intended.revision()));
+return CONFIRMATION_POLL.toMillis();
+}
+
+/** @param followsSteps whether the steps that wait name everything in which the backend differs */
     private long send(TargetSnapshot newest, Backlog.Waiting all, boolean followsSteps, Instant now)
             throws InterruptedException {
         report.pending();
@@ -232,13 +271,20 @@ public final class Reconciler implements Runnable {
                 sequence.mergeWithNext(intended);
                 return CONFIRMATION_POLL.toMillis();
             }
-            plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
+            RollbackTimer timer = backend.rollbackTimer().orElse(null);
+lacksTimer = timer == null && context.connection().netconf() != null;
+Instant deadline = timer == null ? null : TimedCommit.deadline(context, intended).orElse(null);
+if (deadline != null && !deadline.isAfter(now)) { report.problem(OVERDUE); return CONFIRMATION_POLL.toMillis(); }
+plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
+if (timer != null && deadline != null && !plan.change().isEmpty()) {
+return sendTimed(new TimedCommit(context, timer, new TimedCommit.Sent(intended, waiting.steps(), plan), deadline));
+}
             if (!plan.change().isEmpty() || keepsPartOfRefused() || gate.isDeferring()) {
                 if (!maySend(intended, plan.change())) {
                     return 0;
                 }
                 BackendChange change = sequence.attributed(plan.change(), intended);
-                observedSet(intended, marks == null ? change : change.with(marks), waiting.steps());
+                observedSet(intended, marks == null ? change : change.with(marks), waiting.steps(), null);
                 if (marks != null) {
                     gate.accepted(intended, marks);
                 }
@@ -279,14 +325,14 @@ public final class Reconciler implements Runnable {
                 : planner.catchUp(applied == null ? held.snapshots() : List.of(applied), intended, hasFailed, now);
     }
 
-    private void observedSet(TargetSnapshot intended, BackendChange change, List<Backlog.Step> steps)
+    private void observedSet(TargetSnapshot intended, BackendChange change, List<Backlog.Step> steps, @Nullable TimedCommit commit)
             throws BackendRefusedException, BackendUnavailableException {
         results.requireLeadership(); // without it there is no attempt to count
         ApplyObserver.Attempt attempt =
                 observer.begin(id, steps.stream().map(Backlog.Step::transaction).toList());
         var outcome = ApplyObserver.Outcome.UNREACHABLE;
         try {
-            set(intended, change);
+            set(intended, change, commit);
             outcome = ApplyObserver.Outcome.APPLIED;
         } catch (BackendRefusedException e) {
             outcome = ApplyObserver.Outcome.REFUSED;
@@ -296,13 +342,13 @@ public final class Reconciler implements Runnable {
         }
     }
 
-    private void set(TargetSnapshot intended, BackendChange change)
+    private void set(TargetSnapshot intended, BackendChange change, @Nullable TimedCommit commit)
             throws BackendRefusedException, BackendUnavailableException {
         List<BackendChange> parts = planner.parts(change, intended);
         for (int i = 0; i < parts.size(); i++) {
             results.requireLeadership();
             try {
-                backend.set(parts.get(i));
+                if (commit == null) { backend.set(parts.get(i)); } else { commit.begin(parts.get(i)); }
             } catch (BackendUnavailableException e) {
                 if (e.isUnanswered()) {
                     lateSets.add(intended);
@@ -311,11 +357,8 @@ public final class Reconciler implements Runnable {
                 throw e;
             } catch (BackendRefusedException e) {
                 results.requireLeadership();
-                if (i == 0) {
-                    throw e;
-                }
-                held.keptPart();
-                applied = null;
+                if (i > 0 || e.isPartial()) { held.keptPart(); applied = null; }
+if (i == 0) { throw e; }
                 throw new BackendRefusedException(
                         "it took " + i + " of " + parts.size() + " parts and refused the next: " + e.getMessage());
             }
@@ -447,6 +490,8 @@ public final class Reconciler implements Runnable {
                 : "still on the device, which has or may have configuration of others in it: "
                         + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
         Revision revision = sent.revision();
+if (lacksTimer && context.marks().isUnconfirmed(id.target(), revision)) {
+remark += (remark.isEmpty() ? "" : "; ") + UNTIMED; }
         Skipped skipped = Skipped.before(revision, backlog.carriedBy(revision));
         note(new TargetResult(id, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), remark)
                 .skipping(skipped));

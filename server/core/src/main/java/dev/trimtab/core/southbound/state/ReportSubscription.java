@@ -57,6 +57,8 @@ final class ReportSubscription {
             follower.told(gone, news);
         }
 
+@Override public void flush() { follower.flush(); }
+
         @Override
         public void ended(boolean refused) {
             follower.ended(refused);

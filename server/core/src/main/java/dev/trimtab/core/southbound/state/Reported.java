@@ -73,7 +73,7 @@ final class Reported implements ReportListener {
         if (draft == null) {
             draft = new TreeDraft(tree.takeSnapshot().newModification());
             CompletableFuture.delayedExecutor(PACE_MILLIS, TimeUnit.MILLISECONDS)
-                    .execute(this::show);
+                    .execute(this::flush);
         }
         TreeDraft now = draft;
         gone.forEach(path -> delete(now, path));
@@ -140,7 +140,7 @@ final class Reported implements ReportListener {
         }
     }
 
-    private synchronized void show() {
+    @Override public synchronized void flush() {
         if (ended || draft == null) {
             return;
         }

@@ -1,0 +1,11 @@
+package dev.trimtab.netconf.session;
+
+import java.util.concurrent.CompletableFuture;
+import java.io.InputStream;
+import java.io.OutputStream;
+/**
+ * The bytes of one session.
+ *
+ * @param closed completes when the connection has ended; to complete it ends the connection
+ */
+public record Transport(InputStream in, OutputStream out, CompletableFuture<Boolean> closed) {}
