@@ -2,13 +2,12 @@ import { inject, Injectable } from '@angular/core';
 import { formatPath } from '../model/path';
 import { Http } from './http';
 import { NewModel } from './models';
-import { Problem } from './problem';
 import { SYSTEM } from './targets';
 import { AnswerOf, url } from './url';
 
 export type HostKey = AnswerOf<'/api/v1/netconf/host-key', 'post'>;
 
-const IMPORT_TRIES = 15;
+const POLLS = 240;
 
 /** The steps from the address of a NETCONF device to its imported target. Changes are committed at once: each step needs the one before. */
 @Injectable({ providedIn: 'root' })
@@ -31,16 +30,14 @@ export class Devices {
 
   /** Gives what stays on the device because it does not fit the model. The connection of a new target takes a moment. */
   async import(target: string): Promise<string[]> {
-    const place = url('/api/v1/targets/{target}/import', { target });
-    for (let tries = 1; ; tries++) {
-      try {
-        const { foreign } = await this.http.get(place);
-        await this.http.send('POST', place);
-        return foreign.map(one => `Left on the device: ${one.path}: ${one.message}`);
-      } catch (error) {
-        if (tries === IMPORT_TRIES || Problem.from(error).status !== 503) throw error;
-        await new Promise(resolve => setTimeout(resolve, 1000));
-      }
+    for (let poll = 0; poll < POLLS; poll++) {
+      const { state } = await this.http.get(url('/api/v1/targets/{target}', { target }));
+      if (state?.connection === 'connected' || state?.['last-error']) break;
+      await new Promise(resolve => setTimeout(resolve, 250));
     }
+    const place = url('/api/v1/targets/{target}/import', { target });
+    const { foreign } = await this.http.get(place);
+    await this.http.send('POST', place);
+    return foreign.map(one => `Left on the device: ${one.path}: ${one.message}`);
   }
 }

@@ -1,14 +1,14 @@
 package dev.trimtab.cli.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.text.Plain;
-import dev.trimtab.cli.common.DeviceAddress;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
@@ -50,13 +50,19 @@ final class CredentialsSetCommand implements Callable<Integer> {
             description = "asks for its content, or takes the next line of standard input")
     private List<String> asked = new ArrayList<>();
 
-    @Option(names = "--ssh-host", paramLabel = "HOST[:PORT]", description = "shows the host key of a NETCONF device, and adds it to known_hosts if you accept it")
-private List<String> hosts = new ArrayList<>();
+    @Option(
+            names = "--ssh-host",
+            paramLabel = "HOST[:PORT]",
+            description = "shows the host key of a NETCONF device, and adds it to known_hosts if you accept it")
+    private List<String> hosts = new ArrayList<>();
 
-@Option(names = "--fingerprint", paramLabel = "SHA256:...", description = "accepts this host key without a question, and no other")
-private List<String> fingerprints = new ArrayList<>();
+    @Option(
+            names = "--fingerprint",
+            paramLabel = "SHA256:...",
+            description = "accepts this host key without a question, and no other")
+    private List<String> fingerprints = new ArrayList<>();
 
-@Option(names = "--description", paramLabel = "TEXT", description = "what they are for; not secret")
+    @Option(names = "--description", paramLabel = "TEXT", description = "what they are for; not secret")
     private String description = "";
 
     @Mixin
@@ -75,29 +81,42 @@ private List<String> fingerprints = new ArrayList<>();
     public Integer call() throws IOException {
         // Without a new description, the one that is there stays.
         ApiRequest request = CredentialsCommand.request("PUT", name, description.isEmpty() ? "/files" : "");
-        if (hosts.isEmpty() && !fingerprints.isEmpty()) { throw new WrongInputException("--fingerprint needs --ssh-host"); }
-ObjectNode files = files();
-ObjectNode body = description.isEmpty() ? files
+        if (hosts.isEmpty() && !fingerprints.isEmpty()) {
+            throw new WrongInputException("--fingerprint needs --ssh-host");
+        }
+        ObjectNode files = files();
+        ObjectNode body = description.isEmpty()
+                ? files
                 : JsonNodeFactory.instance
                         .objectNode()
                         .put("description", description)
                         .set("files", files);
         try (ApiClient api = server.connect()) {
-            for (String host : hosts) { files.put("known_hosts", (files.path("known_hosts").asText().strip() + "\n" + acceptedKey(api, host)).strip()); }
-return output.make(api, request.body(body), options);
+            for (String host : hosts) {
+                files.put(
+                        "known_hosts",
+                        (files.path("known_hosts").asText().strip() + "\n" + acceptedKey(api, host)).strip());
+            }
+            return output.make(api, request.body(body), options);
         }
     }
 
     /** The line of known_hosts. */
-private String acceptedKey(ApiClient api, String host) throws IOException {
-JsonNode key = api.send(new ApiRequest("POST", "/api/v1/netconf/host-key").body(DeviceAddress.parse(host))).body();
-String shown = host + " shows the host key " + Plain.of(key.path("type")) + " " + Plain.of(key.path("fingerprint"));
-boolean isAccepted = fingerprints.isEmpty() ? terminal.agrees(shown + ". Is it the device's?") : fingerprints.contains(key.path("fingerprint").asText());
-if (!isAccepted) { throw new WrongInputException(shown + ", which was not accepted; nothing was stored"); }
-return key.path("known-hosts").asText();
-}
+    private String acceptedKey(ApiClient api, String host) throws IOException {
+        JsonNode key = api.send(new ApiRequest("POST", "/api/v1/netconf/host-key").body(DeviceAddress.parse(host)))
+                .body();
+        String shown =
+                host + " shows the host key " + Plain.of(key.path("type")) + " " + Plain.of(key.path("fingerprint"));
+        boolean isAccepted = fingerprints.isEmpty()
+                ? terminal.agrees(shown + ". Is it the device's?")
+                : fingerprints.contains(key.path("fingerprint").asText());
+        if (!isAccepted) {
+            throw new WrongInputException(shown + ", which was not accepted; nothing was stored");
+        }
+        return key.path("known-hosts").asText();
+    }
 
-private ObjectNode files() throws IOException {
+    private ObjectNode files() throws IOException {
         ObjectNode files = JsonNodeFactory.instance.objectNode();
         for (String source : sources) {
             read(source, files);

@@ -1,14 +1,14 @@
 package dev.trimtab.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.text.Plain;
-import dev.trimtab.cli.common.DeviceAddress;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
@@ -43,16 +43,19 @@ final class ModelsAddCommand implements Callable<Integer> {
             description = "a .yang file, or a folder with some in it or below it")
     private List<Path> files = List.of();
 
-    @Option(names = "--from-device", paramLabel = "HOST[:PORT]", description = "in place of files: fetches the YANG of a NETCONF device, with its features and deviations")
-private @Nullable String device;
+    @Option(
+            names = "--from-device",
+            paramLabel = "HOST[:PORT]",
+            description = "in place of files: fetches the YANG of a NETCONF device, with its features and deviations")
+    private @Nullable String device;
 
-@Option(names = "--credentials", paramLabel = "NAME", description = "the server's credentials for that device")
-private @Nullable String credentials;
+    @Option(names = "--credentials", paramLabel = "NAME", description = "the server's credentials for that device")
+    private @Nullable String credentials;
 
-@Option(names = "--profile", paramLabel = "NAME", description = "that device's profile, such as netconf-1.0")
-private @Nullable String profile;
+    @Option(names = "--profile", paramLabel = "NAME", description = "that device's profile, such as netconf-1.0")
+    private @Nullable String profile;
 
-@Option(names = "--name", required = true, paramLabel = "NAME", description = "the model's name")
+    @Option(names = "--name", required = true, paramLabel = "NAME", description = "the model's name")
     private String name = "";
 
     @Option(names = "--version", required = true, paramLabel = "VERSION", description = "its version, such as 2.1.0")
@@ -154,22 +157,34 @@ private @Nullable String profile;
     }
 
     private ObjectNode sources() throws IOException {
-if (files.isEmpty() == (device == null)) { throw new WrongInputException("give either FILE or --from-device"); }
-if (device == null) {
- if (credentials != null || profile != null) { throw new WrongInputException("--credentials and --profile need --from-device"); }
- return new YangFiles(files).entry(implemented);
-}
-if (credentials == null) { throw new WrongInputException("--from-device needs --credentials"); }
-ObjectNode question = DeviceAddress.parse(device).put("credentials", credentials);
-implemented.forEach(question.putArray("implement")::add);
-if (profile != null) { question.put("profile", profile); }
-try (ApiClient api = server.connect()) {
- JsonNode found = api.send(new ApiRequest("POST", "/api/v1/netconf/model").body(question).longerBy(LOAD_MAX)).body();
- found.path("warnings").forEach(warning -> terminal.warn(Plain.of(warning)));
- return found.withObjectProperty("model");
-} }
+        if (files.isEmpty() == (device == null)) {
+            throw new WrongInputException("give either FILE or --from-device");
+        }
+        if (device == null) {
+            if (credentials != null || profile != null) {
+                throw new WrongInputException("--credentials and --profile need --from-device");
+            }
+            return new YangFiles(files).entry(implemented);
+        }
+        if (credentials == null) {
+            throw new WrongInputException("--from-device needs --credentials");
+        }
+        ObjectNode question = DeviceAddress.parse(device).put("credentials", credentials);
+        implemented.forEach(question.putArray("implement")::add);
+        if (profile != null) {
+            question.put("profile", profile);
+        }
+        try (ApiClient api = server.connect()) {
+            JsonNode found = api.send(new ApiRequest("POST", "/api/v1/netconf/model")
+                            .body(question)
+                            .longerBy(LOAD_MAX))
+                    .body();
+            found.path("warnings").forEach(warning -> terminal.warn(Plain.of(warning)));
+            return found.withObjectProperty("model");
+        }
+    }
 
-private void putProcess(String address, ObjectNode json) {
+    private void putProcess(String address, ObjectNode json) {
         URI uri = URI.create("plugin://" + address);
         if (uri.getHost() == null || uri.getPort() < 1) {
             throw new WrongInputException("the plugin host '" + address + "' is not HOST:PORT");

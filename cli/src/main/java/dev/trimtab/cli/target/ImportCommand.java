@@ -1,11 +1,10 @@
 package dev.trimtab.cli.target;
 
-import dev.trimtab.client.WrongInputException;
-import dev.trimtab.cli.common.DeviceAddress;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
@@ -15,6 +14,7 @@ import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -63,9 +63,9 @@ public final class ImportCommand implements Callable<Integer> {
     private String profile = "";
 
     @Option(names = "--netconf", description = "the device speaks NETCONF, not gNMI")
-private boolean netconf;
+    private boolean netconf;
 
-@Option(names = "--no-tls", description = "the device does not speak TLS")
+    @Option(names = "--no-tls", description = "the device does not speak TLS")
     private boolean plain;
 
     @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, where the target has several")
@@ -96,8 +96,10 @@ private boolean netconf;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (netconf && address.isEmpty()) { throw new WrongInputException("--netconf is for a new target, and needs --address"); }
-String query = backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend, StandardCharsets.UTF_8);
+        if (netconf && address.isEmpty()) {
+            throw new WrongInputException("--netconf is for a new target, and needs --address");
+        }
+        String query = backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend, StandardCharsets.UTF_8);
         String url = ResourceUrls.target(target) + "/import" + query;
         try (ApiClient api = server.connect()) {
             if (!address.isEmpty()) {
@@ -147,14 +149,15 @@ String query = backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend,
     private ObjectNode settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
-            throw new WrongInputException(
-                    "--model is the name and the version, such as openconfig/1.0.0");
+            throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
         }
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         settings.put("name", target).put("model", parts[0]).put("version", parts[1]);
         ObjectNode connection = settings.putObject("connection").put("address", address);
-        if (netconf) { connection.put("protocol", "netconf").put("port", DeviceAddress.PORT); }
-if (port != 0) {
+        if (netconf) {
+            connection.put("protocol", "netconf").put("port", DeviceAddress.PORT);
+        }
+        if (port != 0) {
             connection.put("port", port);
         }
         if (plain) {

@@ -1,7 +1,5 @@
 package dev.trimtab.app;
 
-import java.io.IOException;
-import dev.trimtab.netconf.NetconfProbe;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.api.platform.Platform;
@@ -24,9 +22,11 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.netconf.NetconfProbe;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.gnmi.GnmiProbe;
 import io.javalin.http.Context;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -96,8 +96,10 @@ record ConnectionProbe(Platform platform, ServerCredentials credentials) {
                 ConnectionSettings settings = backend(wanted, target, name)
                         .filter(one -> backend(system, target, name).equals(Optional.of(one)))
                         .orElseThrow(() -> new BackendRefusedException(target + " has no such backend on the network"));
-                if (settings.netconf() != null) { yield netconf(settings, source); }
-GnmiProbe.Result result = GnmiProbe.of(settings, source);
+                if (settings.netconf() != null) {
+                    yield netconf(settings, source);
+                }
+                GnmiProbe.Result result = GnmiProbe.of(settings, source);
                 yield result.answers()
                         ? ConnectionOutcome.ok(result.message())
                         : ConnectionOutcome.failed(result.message());
@@ -107,9 +109,14 @@ GnmiProbe.Result result = GnmiProbe.of(settings, source);
     }
 
     private static ConnectionOutcome netconf(ConnectionSettings settings, CredentialSource source) {
-try { return ConnectionOutcome.ok(new NetconfProbe(settings, source).describe()); } catch (IOException e) { return ConnectionOutcome.failed(String.valueOf(e.getMessage())); } }
+        try {
+            return ConnectionOutcome.ok(new NetconfProbe(settings, source).describe());
+        } catch (IOException e) {
+            return ConnectionOutcome.failed(String.valueOf(e.getMessage()));
+        }
+    }
 
-private static void refuse(Query query, String protocol, String... parameters) {
+    private static void refuse(Query query, String protocol, String... parameters) {
         for (String parameter : parameters) {
             if (query.text(parameter) != null) {
                 throw Json.malformed("the protocol " + protocol + " takes no " + parameter);

@@ -32,9 +32,9 @@ record CredentialsFeature(Platform platform, Path folders) implements Feature {
         var probe = new ConnectionProbe(platform, new ServerCredentials(folders, platform.targets()));
         api.routes()
                 .post("/api/v1/targets/{target}/connection-test", api.session().administers(probe::post));
-var devices = new NetconfResource(platform, probe.credentials());
-api.routes().post("/api/v1/netconf/host-key", api.session().administers(devices::hostKey));
-api.routes().post("/api/v1/netconf/model", api.session().administers(devices::model));
+        var devices = new NetconfResource(platform, probe.credentials());
+        api.routes().post("/api/v1/netconf/host-key", api.session().administers(devices::hostKey));
+        api.routes().post("/api/v1/netconf/model", api.session().administers(devices::model));
     }
 
     @Override

@@ -1,34 +1,34 @@
 package dev.trimtab.app;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Comparator;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.target.ConnectionSettings;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.model.Value;
-import java.io.IOException;
-import dev.trimtab.core.store.BackendId;
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.engine.failure.Failure;
-import java.util.List;
-import dev.trimtab.netconf.NetconfProbe;
-import java.time.Duration;
-import dev.trimtab.netconf.session.HostKey;
-import dev.trimtab.model.TargetId;
+import dev.trimtab.api.rest.data.TriedSettings;
+import dev.trimtab.api.rest.http.Body;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
-import java.util.concurrent.Semaphore;
-import java.util.UUID;
-import dev.trimtab.model.ModelId;
-import java.util.Objects;
-import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.authz.Principal;
-import java.util.Set;
+import dev.trimtab.core.catalog.TargetCatalog;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.credentials.ServerCredentials;
-import dev.trimtab.api.rest.data.TriedSettings;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Body;
+import dev.trimtab.core.store.BackendId;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import dev.trimtab.netconf.NetconfProbe;
+import dev.trimtab.netconf.session.HostKey;
 import io.javalin.http.Context;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a NETCONF device for its host key or its YANG, for an administrator: {@code POST /api/v1/netconf/host-key} and {@code /model}. Only
@@ -42,15 +42,24 @@ final class NetconfResource {
     private final ServerCredentials credentials;
     private final Semaphore turns = new Semaphore(AT_ONCE);
 
-    @FunctionalInterface private interface Question { ObjectNode ask(NetconfProbe device) throws IOException; }
+    @FunctionalInterface
+    private interface Question {
+        ObjectNode ask(NetconfProbe device) throws IOException;
+    }
 
-    NetconfResource(Platform platform, ServerCredentials credentials) { this.platform = platform; this.credentials = credentials; }
+    NetconfResource(Platform platform, ServerCredentials credentials) {
+        this.platform = platform;
+        this.credentials = credentials;
+    }
 
     void hostKey(Context ctx, Principal principal) {
         Body body = body(ctx, principal, Set.of("address", "port"));
         answer(ctx, allowed(principal, body, null), device -> {
             HostKey key = device.hostKey();
-            return Json.object().put("type", key.type()).put("fingerprint", key.fingerprint()).put("known-hosts", key.line());
+            return Json.object()
+                    .put("type", key.type())
+                    .put("fingerprint", key.fingerprint())
+                    .put("known-hosts", key.line());
         });
     }
 
@@ -70,36 +79,66 @@ final class NetconfResource {
     }
 
     private void answer(Context ctx, ConnectionSettings settings, Question question) {
-        if (!turns.tryAcquire()) { throw new Failure.Throttled(AT_ONCE + " devices are being asked already", Duration.ofSeconds(1)).asException(); }
+        if (!turns.tryAcquire()) {
+            throw new Failure.Throttled(AT_ONCE + " devices are being asked already", Duration.ofSeconds(1))
+                    .asException();
+        }
         try {
             SessionResource.answer(ctx, question.ask(new NetconfProbe(settings, credentials)));
         } catch (IOException e) {
             throw new Failure.FailedPrecondition("asking the device failed: " + e.getMessage()).asException();
-        } finally { turns.release(); }
+        } finally {
+            turns.release();
+        }
     }
 
     /** @param login null if none is used */
     private ConnectionSettings allowed(Principal principal, Body body, @Nullable String login) {
         List<String> address = List.of(body.requiredText("address"));
         int port = body.number("port").orElse(PORT);
-        return platform.targets().all().stream().flatMap(view -> platform.targets().settings(view.snapshot().target()).stream())
+        return platform.targets().all().stream()
+                .flatMap(view -> platform.targets().settings(view.snapshot().target()).stream())
                 .flatMap(target -> target.backends().values().stream())
-                .filter(one -> one.netconf() != null && one.addresses().equals(address) && one.port() == port && body.text("profile").isEmpty())
-                .filter(one -> login == null || login.equals(one.security().credentials())).findFirst()
-                .orElseGet(() -> tried(principal, Json.object().put("protocol", "netconf").put("address", address.getFirst()).put("port", port)
-                        .put("profile", body.text("profile").orElse("standard")).put("credentials", Objects.requireNonNullElse(login, "none"))));
+                .filter(one -> one.netconf() != null
+                        && one.addresses().equals(address)
+                        && one.port() == port
+                        && body.text("profile").isEmpty())
+                .filter(one -> login == null || login.equals(one.security().credentials()))
+                .findFirst()
+                .orElseGet(() -> tried(
+                        principal,
+                        Json.object()
+                                .put("protocol", "netconf")
+                                .put("address", address.getFirst())
+                                .put("port", port)
+                                .put("profile", body.text("profile").orElse("standard"))
+                                .put("credentials", Objects.requireNonNullElse(login, "none"))));
     }
 
     /** Tries to add a target with this connection, and with any model. */
     private ConnectionSettings tried(Principal principal, ObjectNode connection) {
         var target = new TargetId("device-" + UUID.randomUUID());
-        ModelId model = platform.models().all().stream().filter(one -> !one.equals(platform.models().system())).map(one -> one.model().id())
-                .filter(platform.models()::isBuiltIn).min(Comparator.comparing(ModelId::toString)).orElseThrow();
-        ObjectNode entry = Json.object().put("model", model.name()).put("version", model.version()).set("connection", connection);
-        var tried = TriedSettings.of(platform, principal, List.of(new Operation.Create(TargetId.SYSTEM, TargetCatalog.entry(target), new Value.Json(Json.bytes(entry), false))));
+        ModelId model = platform.models().all().stream()
+                .filter(one -> !one.equals(platform.models().system()))
+                .map(one -> one.model().id())
+                .filter(platform.models()::isBuiltIn)
+                .min(Comparator.comparing(ModelId::toString))
+                .orElseThrow();
+        ObjectNode entry = Json.object()
+                .put("model", model.name())
+                .put("version", model.version())
+                .set("connection", connection);
+        var tried = TriedSettings.of(
+                platform,
+                principal,
+                List.of(new Operation.Create(
+                        TargetId.SYSTEM, TargetCatalog.entry(target), new Value.Json(Json.bytes(entry), false))));
         if (tried.needsOthers()) {
-            throw new Failure.Denied("a new connection needs the consent of others here: have a target with this address and these credentials added first").asException();
+            throw new Failure.Denied(
+                            "a new connection needs the consent of others here: have a target with this address and these credentials added first")
+                    .asException();
         }
-        return ConnectionProbe.backend(tried.system(), target, BackendId.DEFAULT).orElseThrow();
+        return ConnectionProbe.backend(tried.system(), target, BackendId.DEFAULT)
+                .orElseThrow();
     }
 }

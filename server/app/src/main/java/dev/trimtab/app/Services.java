@@ -1,7 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.core.southbound.backend.Connector;
-import dev.trimtab.netconf.NetconfConnector;
 import dev.trimtab.api.audit.AuditBackup;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.feature.Feature;
@@ -26,12 +24,14 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.credentials.ServerCredentials;
 import dev.trimtab.core.southbound.Southbound;
+import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.start.CloseStack;
 import dev.trimtab.core.target.ModelReport;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.Canonicalization;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.netconf.NetconfConnector;
 import dev.trimtab.plugins.PluginFolder;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.adapter.Adapters;
@@ -133,9 +133,14 @@ final class Services implements AutoCloseable {
                 config.limits().messageBytesMax(),
                 host,
                 target -> targets.find(target).map(TargetView::model));
-        var netconf = parts.keep(new NetconfConnector(credentials(), config.limits().messageBytesMax(), standby.store(), target -> targets.find(target).map(TargetView::model)));
-Connector connector = (target, settings, onSession) -> (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession);
-var southbound = new Southbound(
+        var netconf = parts.keep(new NetconfConnector(
+                credentials(),
+                config.limits().messageBytesMax(),
+                standby.store(),
+                target -> targets.find(target).map(TargetView::model)));
+        Connector connector = (target, settings, onSession) ->
+                (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession);
+        var southbound = new Southbound(
                 standby.store(),
                 targets,
                 connector,

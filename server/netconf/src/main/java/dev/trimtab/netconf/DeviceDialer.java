@@ -1,15 +1,17 @@
 package dev.trimtab.netconf;
 
-import dev.trimtab.connections.Credentials;
-import java.io.IOException;
-import dev.trimtab.netconf.session.NetconfSession;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.netconf.session.SshDialer;
-import dev.trimtab.connections.CredentialSource;
 import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.netconf.session.NetconfSession;
+import dev.trimtab.netconf.session.SshDialer;
+import java.io.IOException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /** Opens sessions to one device, each with the credentials as they are at that moment. Thread-safe. */
 record DeviceDialer(Supplier<SshDialer> ssh, ConnectionSettings settings, CredentialSource source, int replyBytesMax) {
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
@@ -17,8 +19,11 @@ record DeviceDialer(Supplier<SshDialer> ssh, ConnectionSettings settings, Creden
         var failure = new IOException("there is no address");
         for (String address : settings.addresses()) {
             try {
-                return new NetconfSession(ssh.get().open(address, settings.port(), credentials(), settings.connectTimeout()),
-                        requireNonNull(settings.netconf()).offersBase11(), settings.requestTimeout(), replyBytesMax);
+                return new NetconfSession(
+                        ssh.get().open(address, settings.port(), credentials(), settings.connectTimeout()),
+                        requireNonNull(settings.netconf()).offersBase11(),
+                        settings.requestTimeout(),
+                        replyBytesMax);
             } catch (IOException | RuntimeException e) {
                 failure = new IOException(address + ", port " + settings.port() + ": " + e.getMessage(), e);
             }
@@ -29,9 +34,16 @@ record DeviceDialer(Supplier<SshDialer> ssh, ConnectionSettings settings, Creden
     /** Changes when the login does. */
     int loginVersion() {
         try {
-            return Stream.of("username", "password", "ssh-privatekey").map(credentials()::text).toList().hashCode();
-        } catch (CredentialsException _) { return 0; }
+            return Stream.of("username", "password", "ssh-privatekey")
+                    .map(credentials()::text)
+                    .toList()
+                    .hashCode();
+        } catch (CredentialsException _) {
+            return 0;
+        }
     }
 
-    private Credentials credentials() { return source.named(requireNonNull(settings.security().credentials())); }
+    private Credentials credentials() {
+        return source.named(requireNonNull(settings.security().credentials()));
+    }
 }

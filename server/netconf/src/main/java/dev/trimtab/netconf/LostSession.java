@@ -1,13 +1,14 @@
 package dev.trimtab.netconf;
 
-import java.util.Deque;
-import java.io.IOException;
-import dev.trimtab.netconf.xml.XmlText;
-import dev.trimtab.netconf.session.RpcException;
 import dev.trimtab.netconf.session.NetconfSession;
+import dev.trimtab.netconf.session.RpcException;
+import dev.trimtab.netconf.xml.XmlText;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.ArrayDeque;
+
 /**
  * Recognizes an earlier session of this connection. A device that has not noticed its loss keeps its locks. Numbers of sessions repeat after a
  * restart, so user, source and time of login must be the same too. Not thread-safe.
@@ -22,7 +23,8 @@ final class LostSession {
         /** Ends a session on the device if it is one of them. */
         void kill(NetconfSession session, String id) throws IOException {
             try {
-                if (sessions.stream().anyMatch(one -> one.getFirst().equals(id)) && identity(session, id).filter(sessions::contains).isPresent()) {
+                if (sessions.stream().anyMatch(one -> one.getFirst().equals(id))
+                        && identity(session, id).filter(sessions::contains).isPresent()) {
                     session.run("<kill-session><session-id>" + XmlText.escape(id) + "</session-id></kill-session>");
                 }
             } catch (RpcException _) {
@@ -35,16 +37,26 @@ final class LostSession {
     Earlier follow(NetconfSession session) throws IOException {
         var known = new Earlier(List.copyOf(earlier));
         identity(session, session.id()).ifPresent(earlier::add);
-        if (earlier.size() > KEPT) { earlier.remove(); }
+        if (earlier.size() > KEPT) {
+            earlier.remove();
+        }
         return known;
     }
 
     private static Optional<List<String>> identity(NetconfSession session, String id) throws IOException {
         try {
-            return session.get(XmlText.element("netconf-state", XmlText.attribute("xmlns", XmlText.MONITORING), "<sessions/>"))
-                    .all("netconf-state", "sessions", "session").stream()
-                    .filter(one -> one.textAt("session-id").equals(id) && !one.textAt("login-time").isEmpty())
-                    .map(one -> List.of(id, one.textAt("username"), one.textAt("source-host"), one.textAt("login-time"))).findFirst();
-        } catch (RpcException _) { return Optional.empty(); }
+            return session
+                    .get(XmlText.element(
+                            "netconf-state", XmlText.attribute("xmlns", XmlText.MONITORING), "<sessions/>"))
+                    .all("netconf-state", "sessions", "session")
+                    .stream()
+                    .filter(one -> one.textAt("session-id").equals(id)
+                            && !one.textAt("login-time").isEmpty())
+                    .map(one ->
+                            List.of(id, one.textAt("username"), one.textAt("source-host"), one.textAt("login-time")))
+                    .findFirst();
+        } catch (RpcException _) {
+            return Optional.empty();
+        }
     }
 }

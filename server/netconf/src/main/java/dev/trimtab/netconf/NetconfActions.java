@@ -1,19 +1,20 @@
 package dev.trimtab.netconf;
 
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.core.southbound.backend.Backend;
-import dev.trimtab.netconf.session.RpcException;
-import dev.trimtab.netconf.data.XmlData;
-import java.io.IOException;
-import dev.trimtab.engine.failure.Failure;
-import java.util.List;
-import java.time.Duration;
-import dev.trimtab.netconf.library.DeviceModule;
-import dev.trimtab.engine.schema.SchemaAction;
-import dev.trimtab.netconf.session.NetconfSession;
-import dev.trimtab.netconf.data.UnwritableException;
-import dev.trimtab.netconf.xml.XmlText;
 import dev.trimtab.core.action.ActionCall;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.netconf.data.UnwritableException;
+import dev.trimtab.netconf.data.XmlData;
+import dev.trimtab.netconf.library.DeviceModule;
+import dev.trimtab.netconf.session.NetconfSession;
+import dev.trimtab.netconf.session.RpcException;
+import dev.trimtab.netconf.xml.XmlText;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
 /** Calls a device's RPCs and actions. Each call has a session of its own, so whatever it locks or sets there ends with it. */
 record NetconfActions(NetconfConnection connection, XmlData codec) {
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -21,8 +22,10 @@ record NetconfActions(NetconfConnection connection, XmlData codec) {
     /** Whether a device with these modules has an action. With none it has not told them. */
     static boolean isOffered(SchemaAction action, List<Backend.Module> modules) {
         String module = action.input().module();
-        return !DeviceModule.isOfProtocol(module) && !action.input().qname().getNamespace().toString().equals(XmlText.NETCONF)
-                && (modules.isEmpty() || modules.stream().anyMatch(one -> one.name().equals(module)));
+        return !DeviceModule.isOfProtocol(module)
+                && !action.input().qname().getNamespace().toString().equals(XmlText.NETCONF)
+                && (modules.isEmpty()
+                        || modules.stream().anyMatch(one -> one.name().equals(module)));
     }
 
     String call(ActionCall call) {
@@ -31,17 +34,27 @@ record NetconfActions(NetconfConnection connection, XmlData codec) {
         } catch (UnwritableException e) {
             throw new Failure.FailedPrecondition(String.valueOf(e.getMessage())).asException();
         } catch (RpcException e) {
-            throw e.isPartial() || e.tag().equals("operation-failed") ? failed(call, e, false) : new Failure.FailedPrecondition("the device refuses: " + e.getMessage()).asException();
-        } catch (IOException e) { throw failed(call, e, true); }
+            throw e.isPartial() || e.tag().equals("operation-failed")
+                    ? failed(call, e, false)
+                    : new Failure.FailedPrecondition("the device refuses: " + e.getMessage()).asException();
+        } catch (IOException e) {
+            throw failed(call, e, true);
+        }
     }
 
     private NetconfSession open(ActionCall call) {
-        try { return connection.another(); } catch (IOException _) {
+        try {
+            return connection.another();
+        } catch (IOException _) {
             throw new Failure.Unavailable("the device of target " + call.target(), RETRY).asException();
         }
     }
 
     private static FailureException failed(ActionCall call, Exception cause, boolean isUnanswered) {
-        return new Failure.ActionFailed("action " + call.actionPath() + " failed at the device, and may have taken effect: " + cause.getMessage(), isUnanswered).asException();
+        return new Failure.ActionFailed(
+                        "action " + call.actionPath() + " failed at the device, and may have taken effect: "
+                                + cause.getMessage(),
+                        isUnanswered)
+                .asException();
     }
 }

@@ -1,21 +1,22 @@
 package dev.trimtab.netconf;
 
-import dev.trimtab.netconf.library.YangLibrary;
-import java.util.Comparator;
-import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.southbound.backend.Backend;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.netconf.session.RpcException;
-import java.io.IOException;
-import java.util.List;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.store.Leadership;
-import java.time.Duration;
 import dev.trimtab.core.target.NetconfProfile;
 import dev.trimtab.netconf.library.DeviceModule;
-import dev.trimtab.netconf.session.NetconfSession;
-import java.util.Optional;
+import dev.trimtab.netconf.library.YangLibrary;
 import dev.trimtab.netconf.session.LoginRefusedException;
+import dev.trimtab.netconf.session.NetconfSession;
+import dev.trimtab.netconf.session.RpcException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps a session for changes open, on a virtual thread. Reads have a second one, so that a slow or faulty reply neither delays a change nor
  * ends a confirmed commit. Thread-safe.
@@ -42,23 +43,37 @@ final class NetconfConnection implements AutoCloseable {
     record Live(long number, NetconfSession session, Datastores datastores, List<Backend.Module> modules) {}
 
     NetconfConnection(DeviceDialer dialer, NetconfProfile profile, Leadership leadership, Runnable onSession) {
-        this.dialer = dialer; this.profile = profile; this.leadership = leadership; this.onSession = onSession;
+        this.dialer = dialer;
+        this.profile = profile;
+        this.leadership = leadership;
+        this.onSession = onSession;
     }
 
-    void start() { thread.start(); }
+    void start() {
+        thread.start();
+    }
 
-    Optional<Live> live() { return Optional.ofNullable(live).filter(one -> one.session().isOpen()); }
+    Optional<Live> live() {
+        return Optional.ofNullable(live).filter(one -> one.session().isOpen());
+    }
 
     Live require() throws BackendUnavailableException {
-        return live().orElseThrow(() -> new BackendUnavailableException(problem.isEmpty() ? "there is no connection" : problem));
+        return live().orElseThrow(
+                        () -> new BackendUnavailableException(problem.isEmpty() ? "there is no connection" : problem));
     }
 
-    String address() { return dialer.settings().addresses().getFirst(); }
+    String address() {
+        return dialer.settings().addresses().getFirst();
+    }
 
-String problem() { return problem; }
+    String problem() {
+        return problem;
+    }
 
     /** A session that the caller closes. */
-    NetconfSession another() throws IOException { return dialer.open(); }
+    NetconfSession another() throws IOException {
+        return dialer.open();
+    }
 
     /** The session for reads. It ends with that for changes. */
     synchronized NetconfSession reader() throws IOException, BackendUnavailableException {
@@ -67,7 +82,9 @@ String problem() { return problem; }
         if (session == null || !session.isOpen()) {
             session = dialer.open();
             reader = session;
-            if (!present.session().isOpen()) { session.close(); }
+            if (!present.session().isOpen()) {
+                session.close();
+            }
         }
         return session;
     }
@@ -79,7 +96,9 @@ String problem() { return problem; }
                 boolean isLoginRefused = connect();
                 onSession.run();
                 Thread.sleep(RETRIES.after(++failures));
-                for (int i = 0; isLoginRefused && i < LOGIN_PAUSE_SECONDS && login == dialer.loginVersion(); i++) { Thread.sleep(Duration.ofSeconds(1)); }
+                for (int i = 0; isLoginRefused && i < LOGIN_PAUSE_SECONDS && login == dialer.loginVersion(); i++) {
+                    Thread.sleep(Duration.ofSeconds(1));
+                }
             }
         } catch (InterruptedException _) {
             // It was closed.
@@ -89,11 +108,17 @@ String problem() { return problem; }
     /** Returns when the session has ended; true if the device has refused the login. */
     private boolean connect() throws InterruptedException {
         try (NetconfSession session = dialer.open()) {
-            live = new Live(++sessions, session, new Datastores(session, profile, leadership, lost.follow(session)), modules(session));
+            live = new Live(
+                    ++sessions,
+                    session,
+                    new Datastores(session, profile, leadership, lost.follow(session)),
+                    modules(session));
             problem = "";
             failures = Math.min(failures, 2);
             onSession.run();
-            while (!isClosed && !session.awaitEnd(KEEPALIVE)) { keepAlive(session); }
+            while (!isClosed && !session.awaitEnd(KEEPALIVE)) {
+                keepAlive(session);
+            }
             problem = session.problem();
             return false;
         } catch (IOException e) {
@@ -107,9 +132,14 @@ String problem() { return problem; }
 
     private static List<Backend.Module> modules(NetconfSession session) throws IOException {
         try {
-            return YangLibrary.modules(session).stream().sorted(Comparator.comparing(DeviceModule::isImplemented))
-                    .map(module -> new Backend.Module(module.name().intern(), module.revision().intern())).toList();
-        } catch (RpcException _) { return List.of(); }
+            return YangLibrary.modules(session).stream()
+                    .sorted(Comparator.comparing(DeviceModule::isImplemented))
+                    .map(module -> new Backend.Module(
+                            module.name().intern(), module.revision().intern()))
+                    .toList();
+        } catch (RpcException _) {
+            return List.of();
+        }
     }
 
     /** An empty filter selects nothing. SSH's own keepalive would not reach the NETCONF server, nor its idle timer. */
@@ -121,7 +151,8 @@ String problem() { return problem; }
         }
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         isClosed = true;
         live().ifPresent(one -> one.session().close());
         thread.interrupt();

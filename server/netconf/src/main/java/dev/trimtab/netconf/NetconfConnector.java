@@ -1,57 +1,79 @@
 package dev.trimtab.netconf;
 
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.core.target.ConnectionSettings;
-import java.util.function.Supplier;
-import dev.trimtab.core.southbound.backend.Backend;
-import dev.trimtab.core.target.Targets;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.netconf.data.XmlData;
-import dev.trimtab.core.store.Leadership;
-import com.google.common.cache.CacheBuilder;
-import dev.trimtab.core.southbound.backend.Connector;
-import dev.trimtab.connections.CredentialSource;
-import dev.trimtab.model.TargetId;
-import java.util.Optional;
-import java.util.function.Function;
-import dev.trimtab.netconf.session.SshDialer;
-import com.google.common.cache.Cache;
 import static java.util.Objects.requireNonNull;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.backend.Connector;
+import dev.trimtab.core.store.Leadership;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.netconf.data.XmlData;
+import dev.trimtab.netconf.session.SshDialer;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Speaks NETCONF to devices. Starts no thread before the first one. Thread-safe. */
 public final class NetconfConnector implements Connector, AutoCloseable {
     private final CredentialSource credentials;
     private final int replyBytesMax;
     private final Leadership leadership;
     private final Function<TargetId, Optional<LoadedModel>> models;
-    private final Cache<LoadedModel, XmlData> codecs = CacheBuilder.newBuilder().weakKeys().weakValues().build();
+    private final Cache<LoadedModel, XmlData> codecs =
+            CacheBuilder.newBuilder().weakKeys().weakValues().build();
     private @Nullable SshDialer ssh;
     private boolean isClosed;
 
     /** A connector; {@code models} gives the present model of a target. */
-    public NetconfConnector(CredentialSource credentials, int replyBytesMax, Leadership leadership, Function<TargetId, Optional<LoadedModel>> models) {
-        this.credentials = credentials; this.replyBytesMax = replyBytesMax; this.leadership = leadership; this.models = models;
+    public NetconfConnector(
+            CredentialSource credentials,
+            int replyBytesMax,
+            Leadership leadership,
+            Function<TargetId, Optional<LoadedModel>> models) {
+        this.credentials = credentials;
+        this.replyBytesMax = replyBytesMax;
+        this.leadership = leadership;
+        this.models = models;
     }
 
-    @Override public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+    @Override
+    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
         var last = new AtomicReference<@Nullable XmlData>();
         Supplier<XmlData> codec = () -> {
             models.apply(target).ifPresent(model -> last.set(codecs.asMap().computeIfAbsent(model, XmlData::new)));
             return Optional.ofNullable(last.get()).orElseThrow(() -> Targets.notFound(target));
         };
-        var connection = new NetconfConnection(new DeviceDialer(this::ssh, settings, credentials, replyBytesMax), requireNonNull(settings.netconf()), leadership, onSession);
+        var connection = new NetconfConnection(
+                new DeviceDialer(this::ssh, settings, credentials, replyBytesMax),
+                requireNonNull(settings.netconf()),
+                leadership,
+                onSession);
         connection.start();
         return new NetconfBackend(connection, codec, requireNonNull(settings.netconf()));
     }
 
     private synchronized SshDialer ssh() {
-        if (isClosed) { throw new IllegalStateException("the server is stopping"); }
-        if (ssh == null) { ssh = new SshDialer(); }
+        if (isClosed) {
+            throw new IllegalStateException("the server is stopping");
+        }
+        if (ssh == null) {
+            ssh = new SshDialer();
+        }
         return ssh;
     }
 
-    @Override public synchronized void close() {
+    @Override
+    public synchronized void close() {
         isClosed = true;
-        if (ssh != null) { ssh.close(); }
+        if (ssh != null) {
+            ssh.close();
+        }
     }
 }

@@ -26,7 +26,8 @@ class FeaturesTest {
             "server/core",
             "server/store",
             "server/api",
-            "server/southbound","server/netconf",
+            "server/southbound",
+            "server/netconf",
             "server/plugins",
             "workflow",
             "api-gen");
@@ -52,7 +53,8 @@ class FeaturesTest {
                     "dev.trimtab.core..",
                     "dev.trimtab.store..",
                     "dev.trimtab.api..",
-                    "dev.trimtab.southbound..","dev.trimtab.netconf..",
+                    "dev.trimtab.southbound..",
+                    "dev.trimtab.netconf..",
                     "dev.trimtab.plugins..",
                     "dev.trimtab.workflow..")
             .should()

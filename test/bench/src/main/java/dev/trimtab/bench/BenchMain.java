@@ -67,6 +67,9 @@ public final class BenchMain {
         if (isAsked(names, "south.")) {
             new SouthBench(folder).run(name -> isAsked(names, name), show);
         }
+        if (isAsked(names, "netconf.")) {
+            new NetconfBench(folder).run(show);
+        }
         if (isAsked(names, "policy.")) {
             new PolicyBench(folder).run().forEach(show);
         }

@@ -1,9 +1,5 @@
 package dev.trimtab.conformance;
 
-import dev.trimtab.fixtures.netconf.Netconfd;
-import dev.trimtab.fixtures.netconf.Ncclient;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.trimtab.fixtures.net.Relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +8,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.conformance.FaultyProxy.Fault;
 import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.net.Relay;
+import dev.trimtab.fixtures.netconf.Ncclient;
+import dev.trimtab.fixtures.netconf.Netconfd;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.Notification;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -108,46 +108,72 @@ class InSyncTest {
     }
 
     @ParameterizedTest
-@CsvSource({"correct, false, candidate", "report, false, running", "report, true, candidate"})
-void netconfd(String drift, boolean exclusive, String datastore) throws Exception {
-Program.installed("netconfd");
-String name = "netconfd-" + drift + "-" + exclusive;
-Path files = Files.createDirectory(folder.resolve(name));
-Files.copy(Program.HOME.resolve("test/conformance/src/test/resources/device.yang"), files.resolve("device.yang"));
-var configuration = new RandomConfiguration(random, name);
-Runnable change = () -> send(clients, "POST", "/api/v1/transactions", configuration.nextTransaction());
-try (var device = new Netconfd(Program.HOME, files, "--module=device", "--target=" + datastore); var relay = Relay.to(device.port())) {
- send(clients, "PUT", "/system/v1.0.x/system/system/credentials/credential/" + name + "/files", device.credentials(relay.port()).toString());
- send(clients, "POST", "/api/v1/targets", """
+    @CsvSource({"correct, false, candidate", "report, false, running", "report, true, candidate"})
+    void netconfd(String drift, boolean exclusive, String datastore) throws Exception {
+        Program.installed("netconfd");
+        String name = "netconfd-" + drift + "-" + exclusive;
+        Path files = Files.createDirectory(folder.resolve(name));
+        Files.copy(
+                Program.HOME.resolve("test/conformance/src/test/resources/device.yang"), files.resolve("device.yang"));
+        var configuration = new RandomConfiguration(random, name);
+        Runnable change = () -> send(clients, "POST", "/api/v1/transactions", configuration.nextTransaction());
+        try (var device = new Netconfd(Program.HOME, files, "--module=device", "--target=" + datastore);
+                var relay = Relay.to(device.port())) {
+            send(
+                    clients,
+                    "PUT",
+                    "/system/v1.0.x/system/system/credentials/credential/" + name + "/files",
+                    device.credentials(relay.port()).toString());
+            send(clients, "POST", "/api/v1/targets", """
                     {"name": "%s", "model": "device", "version": "1.0.0", "connection": {"protocol": "netconf", "address": "127.0.0.1",
                      "port": %d, "credentials": "%s", "request-timeout": 2, "drift": "%s", "exclusive": %s}}""".formatted(name, relay.port(), name, drift, exclusive));
- awaitInSync(name);
- for (int round = 0; round < ROUNDS; round++) {
-  switch (round % 5) {
-   case 1 -> { change.run(); relay.cut(); }
-   case 2 -> { change.run(); device.restartEmpty(); }
-   case 3 -> { relay.block(); change.run(); awaitState(name, "unreachable"); relay.unblock(); }
-   case 4 -> {
-    try (Ncclient other = device.client()) {
-     await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> other.run(Ncclient.LOCK.replace("candidate", datastore)));
-     change.run();
-     awaitState(name, "cannot be locked");
-    } }
-   default -> change.run();
-  }
-  change.run();
-  awaitInSync(name);
-  try (Ncclient reader = device.client()) {
-   assertThat(RandomConfiguration.content(reader)).as("%s after round %d, seed %d", name, round, SEED).isEqualTo(configuration.content());
-  }
- }
- send(clients, "DELETE", "/api/v1/targets/" + name, "");
-} }
+            awaitInSync(name);
+            for (int round = 0; round < Scale.of(5, 20); round++) {
+                switch (round % 5) {
+                    case 1 -> {
+                        change.run();
+                        relay.cut();
+                    }
+                    case 2 -> {
+                        change.run();
+                        device.restartEmpty();
+                    }
+                    case 3 -> {
+                        relay.block();
+                        change.run();
+                        awaitState(name, "unreachable");
+                        relay.unblock();
+                    }
+                    case 4 -> {
+                        try (Ncclient other = device.client()) {
+                            await().atMost(TIMEOUT)
+                                    .ignoreExceptions()
+                                    .untilAsserted(() -> other.run(Ncclient.LOCK.replace("candidate", datastore)));
+                            change.run();
+                            awaitState(name, "cannot be locked");
+                        }
+                    }
+                    default -> change.run();
+                }
+                change.run();
+                awaitInSync(name, round % 5 == 2 && drift.equals("report"));
+                try (Ncclient reader = device.client()) {
+                    assertThat(RandomConfiguration.content(reader))
+                            .as("%s after round %d, seed %d", name, round, SEED)
+                            .isEqualTo(configuration.content());
+                }
+            }
+            send(clients, "DELETE", "/api/v1/targets/" + name, "");
+        }
+    }
 
-private static void awaitState(String name, String words) {
-await().atMost(TIMEOUT).untilAsserted(() -> assertThat(target(name).path("state").toString()).contains(words)); }
+    private static void awaitState(String name, String words) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(target(name).path("state").toString()).contains(words));
+    }
 
-/** @param name ends with the target's settings {@code drift} and {@code exclusive} */
+    /** @param name ends with the target's settings {@code drift} and {@code exclusive} */
     private void run(String name, Supplier<gNMIGrpc.gNMIBlockingStub> device, Action wipe) throws Exception {
         var configuration = new RandomConfiguration(random, name);
         try (var proxy = new FaultyProxy(device)) {
@@ -198,12 +224,16 @@ await().atMost(TIMEOUT).untilAsserted(() -> assertThat(target(name).path("state"
         }
     }
 
-    /** Corrects drift as an operator would. */
     private static void awaitInSync(String name) {
+        awaitInSync(name, false);
+    }
+
+    /** Corrects drift as an operator would. A device that was wiped may also refuse a difference, for lack of what it refers to. */
+    private static void awaitInSync(String name, boolean isWiped) {
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50)).untilAsserted(() -> {
             JsonNode target = target(name);
             String sync = target.at("/state/sync").asText();
-            if (target.at("/state/drift/differences").asInt() > 0) {
+            if (target.at("/state/drift/differences").asInt() > 0 || (isWiped && sync.equals("refused"))) {
                 send(clients, "POST", "/api/v1/targets/" + name + "/drift/correct", "");
             }
             assertThat(sync + " " + target.at("/state/applied-revision").asText())

@@ -1,29 +1,30 @@
 package dev.trimtab.conformance;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Test;
-import dev.trimtab.fixtures.netconf.Netconfd;
-import org.junit.jupiter.api.io.TempDir;
-import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.netconf.Ncclient;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.AfterEach;
-import java.util.Map;
-import java.util.List;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.io.IOException;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.concurrent.atomic.AtomicInteger;
-import dev.trimtab.fixtures.server.ServerProcess;
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.CsvSource;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.net.Relay;
+import dev.trimtab.fixtures.netconf.Ncclient;
+import dev.trimtab.fixtures.netconf.Netconfd;
+import dev.trimtab.fixtures.server.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The server with netconfd. ncclient reads the device, and is its other user. The server's model lacks the device's deviations. */
 @Tag("slow")
@@ -32,7 +33,9 @@ class NetconfTest {
     private static final String CREDENTIALS = "/system/v1.0.x/system/system/credentials/credential/";
     private static final AtomicInteger COUNT = new AtomicInteger();
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static ServerProcess server;
     private static Clients clients;
 
@@ -42,46 +45,91 @@ class NetconfTest {
     private Relay relay;
     private Ncclient other;
 
-    @BeforeAll static void startServer() throws IOException {
+    @BeforeAll
+    static void startServer() throws IOException {
         Program.installed("netconfd");
         server = AcmeServer.startEmpty(folder.resolve("server"));
         clients = new Clients(server);
         var model = JsonNodeFactory.instance.objectNode();
-        model.putArray("source").addObject().put("file-name", "radio.yang").put("implemented", true).put("text", Netconfd.yang("radio"));
+        model.putArray("source")
+                .addObject()
+                .put("file-name", "radio.yang")
+                .put("implemented", true)
+                .put("text", Netconfd.yang("radio"));
         send("PUT", "/api/v1/models/radio/1.0.0", model.toString());
     }
 
-    @AfterAll static void stopServer() { if (server != null) { clients.close(); server.close(); } }
-
-    @AfterEach void stopDevice() {
-        clients.rest("DELETE", "/api/v1/targets/" + name, "", "");
-        other.close(); relay.close(); device.close();
+    @AfterAll
+    static void stopServer() {
+        if (server != null) {
+            clients.close();
+            server.close();
+        }
     }
 
-    @Test void threeCommandsLeadToAnImportedDeviceWithItsOwnModelsStateAndRpcs() throws Exception {
+    @AfterEach
+    void stopDevice() {
+        clients.rest("DELETE", "/api/v1/targets/" + name, "", "");
+        other.close();
+        relay.close();
+        device.close();
+    }
+
+    @Test
+    void threeCommandsLeadToAnImportedDeviceWithItsOwnModelsStateAndRpcs() throws Exception {
         start("--module=toaster");
         other.run(Ncclient.edit("candidate", "<name>roof</name>"), "<commit/>");
-        Program trimtab = Program.jar("cli/target/trimtab-cli.jar").in(Map.of("TRIMTAB_SESSION", folder.resolve("session").toString()));
+        Program trimtab = Program.jar("cli/target/trimtab-cli.jar")
+                .in(Map.of("TRIMTAB_SESSION", folder.resolve("session").toString()));
         succeeds(trimtab.runWithInput(server.password() + "\n", "login", "--server", clients.url(), "--user", "admin"));
         String host = "127.0.0.1:" + device.port();
-        Program store = trimtab.with("credentials", "set", name, "--ask", "username", "--ask", "password", "--ssh-host", host);
+        Program store =
+                trimtab.with("credentials", "set", name, "--ask", "username", "--ask", "password", "--ssh-host", host);
 
-        assertThat(store.runWithInput("netconf\nsecret\n", "--fingerprint", "SHA256:other").err()).contains("not accepted");
+        assertThat(store.runWithInput("netconf\nsecret\n", "--fingerprint", "SHA256:other")
+                        .err())
+                .contains("not accepted");
         assertThat(succeeds(store.runWithInput("netconf\nsecret\ny\n"))).contains("ssh-ed25519 SHA256:");
-        succeeds(trimtab.run("models", "add", "--from-device", host, "--credentials", name, "--name", "own", "--version", "1.0.0"));
-        succeeds(trimtab.run("import", name, "--netconf", "--address", "127.0.0.1", "--port", "" + device.port(), "--credentials", name, "--model", "own/1.0.0"));
+        succeeds(trimtab.run(
+                "models", "add", "--from-device", host, "--credentials", name, "--name", "own", "--version", "1.0.0"));
+        succeeds(trimtab.run(
+                "import",
+                name,
+                "--netconf",
+                "--address",
+                "127.0.0.1",
+                "--port",
+                "" + device.port(),
+                "--credentials",
+                name,
+                "--model",
+                "own/1.0.0"));
 
         String root = "/own/v1.0.x/" + name;
         assertThat(send("GET", root + "/radio", "").path("name").asText()).isEqualTo("roof");
-        for (String lacking : List.of("{'sleep':true}", "{'legacy':'a'}", "{'power':41}")) { assertThat(status("PATCH", root + "/radio", lacking)).as(lacking).isEqualTo(422); }
+        for (String lacking : List.of("{'sleep':true}", "{'legacy':'a'}", "{'power':41}")) {
+            assertThat(status("PATCH", root + "/radio", lacking)).as(lacking).isEqualTo(422);
+        }
         apply("PATCH", root, "{'radio':{'beams':2},'toaster':{}}");
-        await().untilAsserted(() -> assertThat(send("GET", root + "/toaster", "").path("toasterStatus").asText()).isEqualTo("up"));
+        await().untilAsserted(() -> assertThat(
+                        send("GET", root + "/toaster", "").path("toasterStatus").asText())
+                .isEqualTo("up"));
         send("POST", root + "/make-toast", json("{'toasterDoneness':10}"));
-        await().untilAsserted(() -> assertThat(send("GET", root + "/toaster", "").path("toasterStatus").asText()).isEqualTo("down"));
+        await().untilAsserted(() -> assertThat(
+                        send("GET", root + "/toaster", "").path("toasterStatus").asText())
+                .isEqualTo("down"));
         assertThat(status("POST", root + "/make-toast", "{}")).isEqualTo(409);
-        assertThat(send("POST", root + "/get-my-session", "{}").path("indent").isNumber()).isTrue();
-        assertThat(status("POST", root + "/discard-changes", "{}")).isIn(404, 501);
-        assertThat(send("POST", "/api/v1/netconf/model", json("{'address':'127.0.0.1','port':%d,'credentials':'%s','implement':['radio']}").formatted(device.port(), name)).findValuesAsText("file-name"))
+        assertThat(send("POST", root + "/get-schema", json("{'identifier':'radio'}"))
+                        .path("data")
+                        .asText())
+                .contains("module radio");
+        assertThat(status("POST", root + "/partial-unlock", "{'lock-id':1}")).isEqualTo(501);
+        assertThat(send(
+                                "POST",
+                                "/api/v1/netconf/model",
+                                json("{'address':'127.0.0.1','port':%d,'credentials':'%s','implement':['radio']}")
+                                        .formatted(device.port(), name))
+                        .findValuesAsText("file-name"))
                 .containsExactly("radio-limits@2026-12-28.yang", "radio@2026-12-28.yang");
     }
 
@@ -92,15 +140,26 @@ class NetconfTest {
         connect(",'profile':'" + profile + "'");
         String text = "</name>]]>]]> &amp; <!-- ü";
 
-        apply("PUT", radio, "{'name':'" + text + "','gain':'1.5','barred':[null],'limit':'none','trace':{},'clock':['b','a'],'main':'/radio:radio/name',"
-                + "'cell':[{'id':'<1>','duplex':'tdd'},{'id':'2'}],'rule':[{'name':'z'},{'name':'y'},{'name':'x'}]}");
-        assertThat(other.read("startup", "//radio/name | //gain | //limit | //duplex")).containsExactly(text, "1.50", "none", "r:tdd");
+        apply(
+                "PUT",
+                radio,
+                "{'name':'" + text
+                        + "','gain':'1.5','barred':[null],'limit':'none','trace':{},'clock':['b','a'],'main':'/radio:radio/name',"
+                        + "'cell':[{'id':'<1>','duplex':'tdd'},{'id':'2'}],'rule':[{'name':'z'},{'name':'y'},{'name':'x'}]}");
+        assertThat(other.read("startup", "//radio/name | //gain | //limit | //duplex"))
+                .containsExactly(text, "1.50", "none", "r:tdd");
         assertThat(drift()).isEmpty();
-        other.run(Ncclient.edit(datastore, "<power>7</power><cell><id>2</id><label>theirs</label></cell><rule><name>z</name><note>too</note></rule>"));
-        if (datastore.equals("candidate")) { other.run("<commit/>"); }
+        other.run(
+                Ncclient.edit(
+                        datastore,
+                        "<power>7</power><cell><id>2</id><neighbor><id>theirs</id></neighbor></cell><rule><name>z</name><note>too</note></rule>"));
+        if (datastore.equals("candidate")) {
+            other.run("<commit/>");
+        }
         apply("PUT", radio, "{'clock':['a','c','b'],'rule':[{'name':'x'},{'name':'w'},{'name':'z'}]}");
 
-        assertThat(other.read("running", "//radio//*[not(*)]")).containsExactly("7", "a", "c", "b", "2", "theirs", "x", "w", "z", "too");
+        assertThat(other.read("running", "//radio//*[not(*)]"))
+                .containsExactly("7", "a", "c", "b", "2", "theirs", "x", "w", "z", "too");
         assertThat(drift()).isEmpty();
     }
 
@@ -111,8 +170,10 @@ class NetconfTest {
         connect("");
         apply("PUT", radio, "{'name':'old'}");
 
-        assertThat(send("PATCH", radio + "?dry-run=true", json("{'power':40}")).toString()).contains("the device has validated it");
-        assertThat(send("PATCH", radio + "?dry-run=true", json("{'power':41}")).toString()).contains("refused", "value not in range");
+        assertThat(send("PATCH", radio + "?dry-run=true", json("{'power':40}")).toString())
+                .contains("the device has validated it");
+        assertThat(send("PATCH", radio + "?dry-run=true", json("{'power':41}")).toString())
+                .contains("refused", "value not in range");
         send("PATCH", radio, json("{'name':'new','power':41}"));
 
         awaitState("refused", "/r:radio/r:power: value not in range");
@@ -120,7 +181,8 @@ class NetconfTest {
         await().ignoreExceptions().untilAsserted(() -> other.run(Ncclient.LOCK.replace("candidate", datastore)));
     }
 
-    @Test void uncommittedEditsOfOthersAreNeitherCommittedNorDiscarded() throws Exception {
+    @Test
+    void uncommittedEditsOfOthersAreNeitherCommittedNorDiscarded() throws Exception {
         start();
         connect("");
         other.run(Ncclient.edit("candidate", "<name>draft</name>"));
@@ -134,7 +196,8 @@ class NetconfTest {
         assertThat(other.read("running", "//radio/*")).containsExactly("1");
     }
 
-    @Test void driftIsCorrectedOrAdopted() throws Exception {
+    @Test
+    void driftIsCorrectedOrAdopted() throws Exception {
         start();
         connect(",'drift':'report'");
         apply("PUT", radio, "{'power':1,'clock':['a']}");
@@ -169,31 +232,38 @@ class NetconfTest {
         await().ignoreExceptions().untilAsserted(() -> other.run(Ncclient.LOCK));
     }
 
-    @Test void deviceThatIsCutOffUndoesTheChangeByItsOwnTimer() throws Exception {
+    @Test
+    void deviceThatIsCutOffUndoesTheChangeByItsOwnTimer() throws Exception {
         start("--log-level=debug2");
         connect(",'request-timeout':3600");
         apply("PUT", radio, "{'power':1}");
         String commit = pending("{'power':2}");
 
         send("POST", commit + "/extend?confirm-within=4", "");
-        await().until(() -> device.file("netconfd.log").contains("timer extended") || other.read("running", "//power").equals(List.of("1")));
+        await().pollInterval(Duration.ofMillis(200))
+                .until(() -> device.file("netconfd.log").contains("timer extended")
+                        || other.read("running", "//power").equals(List.of("1")));
         relay.block();
 
         // netconfd looks at its timer only when it has been idle for a second.
-        await().pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(other.read("running", "//power")).containsExactly("1"));
+        await().pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(
+                        () -> assertThat(other.read("running", "//power")).containsExactly("1"));
         relay.unblock();
         awaitInSync();
         assertThat(other.read("running", "//power")).containsExactly("1");
     }
 
-    @Test void deleteThatTheDeviceUndidWhileTheServerWasDownIsMadeAgain() throws Exception {
+    @Test
+    void deleteThatTheDeviceUndidWhileTheServerWasDownIsMadeAgain() throws Exception {
         start();
         connect(",'drift':'report'");
         apply("PUT", radio, "{'cell':[{'id':'1'}]}");
         String commit = pending("{'cell':[{'id':'2'}]}");
 
         server.kill();
-        await().untilAsserted(() -> assertThat(other.read("running", "//cell/id")).containsExactly("1"));
+        await().untilAsserted(
+                        () -> assertThat(other.read("running", "//cell/id")).containsExactly("1"));
         clients.close();
         server = AcmeServer.startEmpty(folder.resolve("server"));
         clients = new Clients(server);
@@ -203,26 +273,36 @@ class NetconfTest {
         assertThat(other.read("running", "//cell/id")).containsExactly("2");
     }
 
-    @Test void loginGoesOnlyToAPinnedHost() throws Exception {
+    @Test
+    void loginGoesOnlyToAPinnedHost() throws Exception {
         start();
         ObjectNode files = device.credentials(relay.port());
         addTarget(device.credentials(1), "");
         awaitState("not accepted yet", "SHA256:");
 
-        assertThat(tryWith(files.deepCopy().put("known_hosts", "[127.0.0.1]:" + relay.port() + " " + device.file("ssh-privatekey.pub")))).contains("has changed");
+        assertThat(tryWith(files.deepCopy()
+                        .put("known_hosts", "[127.0.0.1]:" + relay.port() + " " + device.file("ssh-privatekey.pub"))))
+                .contains("has changed");
         other.read("running", "/*");
         assertThat(device.file("sshd.log")).containsOnlyOnce("password for");
         assertThat(tryWith(files.deepCopy().put("password", "wrong"))).contains("refuses the login");
-        assertThat(tryWith(files.put("ssh-privatekey", device.file("ssh-privatekey")).without("password"))).contains("NETCONF 1.1");
+        assertThat(tryWith(files.put("ssh-privatekey", device.file("ssh-privatekey"))
+                        .without("password")))
+                .contains("NETCONF 1.1");
         awaitInSync();
-        for (String wrong : List.of("{'origin':'a'}", "{'profile':'sonic'}", "{'port':null}", "{'credentials':null}", "{'tls':false}")) {
-            assertThat(status("PATCH", "/system/v1.0.x/system/system/targets/target/" + name + "/connection", wrong)).as(wrong).isEqualTo(422);
+        for (String wrong : List.of(
+                "{'origin':'a'}", "{'profile':'sonic'}", "{'port':null}", "{'credentials':null}", "{'tls':false}")) {
+            assertThat(status("PATCH", "/system/v1.0.x/system/system/targets/target/" + name + "/connection", wrong))
+                    .as(wrong)
+                    .isEqualTo(422);
         }
     }
 
     private String tryWith(ObjectNode files) {
         send("PUT", CREDENTIALS + name + "/files", files.toString());
-        return send("POST", "/api/v1/targets/" + name + "/connection-test?protocol=netconf", json("{'operations':[]}")).path("message").asText();
+        return send("POST", "/api/v1/targets/" + name + "/connection-test?protocol=netconf", json("{'operations':[]}"))
+                .path("message")
+                .asText();
     }
 
     private void start(String... options) throws Exception {
@@ -231,17 +311,27 @@ class NetconfTest {
         other = device.client();
     }
 
-    private void connect(String settings) throws IOException { addTarget(device.credentials(relay.port()), settings); awaitInSync(); }
+    private void connect(String settings) throws IOException {
+        addTarget(device.credentials(relay.port()), settings);
+        awaitInSync();
+    }
 
     private void addTarget(ObjectNode files, String settings) {
         send("PUT", CREDENTIALS + name + "/files", files.toString());
-        send("POST", "/api/v1/targets", json("{'name':'%s','model':'radio','version':'1.0.0','connection':{'protocol':'netconf','address':'127.0.0.1','port':%d,'credentials':'%s'%s}}".formatted(name, relay.port(), name, settings)));
+        send(
+                "POST",
+                "/api/v1/targets",
+                json(
+                        "{'name':'%s','model':'radio','version':'1.0.0','connection':{'protocol':'netconf','address':'127.0.0.1','port':%d,'credentials':'%s'%s}}"
+                                .formatted(name, relay.port(), name, settings)));
     }
 
     /** Gives the URL of the commit, once the device has it. */
     private String pending(String value) {
         JsonNode answer = apply("PUT", radio + "?confirm-within=600", value);
-        await().untilAsserted(() -> assertThat(send("GET", "/api/v1/transactions/" + answer.path("transaction"), "").toString()).contains("applied", "as a confirmed commit"));
+        await().untilAsserted(() -> assertThat(send("GET", "/api/v1/transactions/" + answer.path("transaction"), "")
+                        .toString())
+                .contains("applied", "as a confirmed commit"));
         return "/api/v1/pending-commits/" + answer.at("/pending-commit/id").asText();
     }
 
@@ -260,12 +350,17 @@ class NetconfTest {
     private void awaitInSync() {
         await().untilAsserted(() -> {
             JsonNode target = send("GET", "/api/v1/targets/" + name, "");
-            assertThat(target.at("/state/sync").asText() + " " + target.at("/state/applied-revision").asText()).as("%s", target.path("state")).isEqualTo("in-sync " + target.path("revision").asText());
+            assertThat(target.at("/state/sync").asText() + " "
+                            + target.at("/state/applied-revision").asText())
+                    .as("%s", target.path("state"))
+                    .isEqualTo("in-sync " + target.path("revision").asText());
         });
     }
 
     private void awaitState(String... words) {
-        await().untilAsserted(() -> assertThat(send("GET", "/api/v1/targets/" + name, "").path("state").toString()).contains(words));
+        await().untilAsserted(() -> assertThat(
+                        send("GET", "/api/v1/targets/" + name, "").path("state").toString())
+                .contains(words));
     }
 
     private static String succeeds(Program.Outcome outcome) {
@@ -273,9 +368,13 @@ class NetconfTest {
         return outcome.text();
     }
 
-    private static String json(String text) { return text.replace('\'', '"'); }
+    private static String json(String text) {
+        return text.replace('\'', '"');
+    }
 
-    private static int status(String method, String path, String body) { return clients.rest(method, path, json(body), "").status(); }
+    private static int status(String method, String path, String body) {
+        return clients.rest(method, path, json(body), "").status();
+    }
 
     private static JsonNode send(String method, String path, String body) {
         Clients.Answer answer = clients.rest(method, path, body, "");

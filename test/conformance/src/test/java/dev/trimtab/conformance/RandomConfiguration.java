@@ -1,17 +1,17 @@
 package dev.trimtab.conformance;
 
-import dev.trimtab.fixtures.netconf.Ncclient;
-import java.io.IOException;
-import com.google.common.collect.Lists;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.common.collect.Lists;
 import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -145,14 +145,22 @@ final class RandomConfiguration {
     }
 
     /** The same from what ncclient reads. */
-static Content content(Ncclient device) throws IOException {
-return new Content(device.read("running", "//search"), readPairs(device, "//server/address | //server/config/port"), readPairs(device, "//statement/name | //policy-result"),
-Set.copyOf(Lists.partition(device.read("running", "//prefix/ip-prefix | //prefix/masklength-range"), 2))); }
+    static Content content(Ncclient device) throws IOException {
+        return new Content(
+                device.read("running", "//search"),
+                readPairs(device, "//server/address | //server/config/port"),
+                readPairs(device, "//statement/name | //policy-result"),
+                Set.copyOf(
+                        Lists.partition(device.read("running", "//prefix/ip-prefix | //prefix/masklength-range"), 2)));
+    }
 
-private static List<String> readPairs(Ncclient device, String xpath) throws IOException {
-return Lists.partition(device.read("running", xpath), 2).stream().map(pair -> String.join("=", pair)).toList(); }
+    private static List<String> readPairs(Ncclient device, String xpath) throws IOException {
+        return Lists.partition(device.read("running", xpath), 2).stream()
+                .map(pair -> String.join("=", pair))
+                .toList();
+    }
 
-/** The same from the leaves that a device reports, in its order. Each entry counts, also one that has only its key. */
+    /** The same from the leaves that a device reports, in its order. Each entry counts, also one that has only its key. */
     static Content content(List<Notification> reported) {
         List<String> search = new ArrayList<>();
         Map<String, String> servers = new LinkedHashMap<>();

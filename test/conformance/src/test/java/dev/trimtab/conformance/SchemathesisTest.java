@@ -31,11 +31,20 @@ class SchemathesisTest {
     private static final int REQUESTS = Scale.of(1, 3);
     /** Operations of the administrative interface that are not tried, with the reason. */
     private static final Map<String, String> LEFT_OUT = Map.of(
-            "followEvents", "its answer has no end",
-            "recover", "the server would connect to addresses that are made up",
-            "notifyRepository", "it takes a forge's signature, and no login",
-            "logout", "it ends what the other requests need",
-            "changeMyPassword", "the same");
+            "followEvents",
+            "its answer has no end",
+            "recover",
+            "the server would connect to addresses that are made up",
+            "fetchHostKey",
+            "the same",
+            "fetchDeviceModel",
+            "the same",
+            "notifyRepository",
+            "it takes a forge's signature, and no login",
+            "logout",
+            "it ends what the other requests need",
+            "changeMyPassword",
+            "the same");
 
     private static final String ACME = """
             {"site": [{"site-id": "berlin",

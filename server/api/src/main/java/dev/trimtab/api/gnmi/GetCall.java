@@ -58,7 +58,9 @@ final class GetCall {
         Map<String, Reading> readings = new LinkedHashMap<>();
         named.forEach((name, one) -> {
             VisibleTarget target = one.explain(() -> reads.read(principal, Action.READ, one.id()));
-if (reads.refresh(target, absolute, options.content())) { target = reads.read(principal, Action.READ, one.id()); }
+            if (reads.refresh(target, absolute, options.content())) {
+                target = reads.read(principal, Action.READ, one.id());
+            }
             readings.put(
                     name,
                     new Reading(

@@ -63,7 +63,7 @@ public final class Platform {
         ConfigStore store = base.store();
         Targets targets = base.targets();
         reads = new ReadService(targets, base.authorizer(), base.audit());
-reads.refreshWith(base.backends()::refresh);
+        reads.refreshWith(base.backends()::refresh);
         actions = new ActionService(
                 reads, base.authorizer(), base.transactions().admission(), base.audit(), ActionService.TIMEOUT);
         actions.actions().add(new PluginActions(base.plugins(), reads));

@@ -309,6 +309,11 @@ final class FormSupportTest {
         assertThat(ask("new", "protocol=gnmi", device(other.getAddress().getPort(), false)))
                 .startsWith("not-tried");
         String url = "http://" + host + "/a.git";
+        String device = "{'address': '127.0.0.1', 'port': " + other.getAddress().getPort();
+        assertThat(rest.post("/api/v1/netconf/host-key", device + "}").status()).isEqualTo(403);
+        assertThat(rest.post("/api/v1/netconf/model", device + ", 'credentials': 'lab'}")
+                        .status())
+                .isEqualTo(403);
         assertThat(ask("system", "protocol=git&url=" + url, repository(url))).startsWith("not-tried");
         Answer invalid = rest.post(
                 "/api/v1/targets/system/connection-test?protocol=git&url=" + url,

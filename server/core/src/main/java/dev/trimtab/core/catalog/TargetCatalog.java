@@ -1,11 +1,11 @@
 package dev.trimtab.core.catalog;
 
-import dev.trimtab.core.target.NetconfProfile;
 import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift;
 import dev.trimtab.core.target.DeviceProfile;
+import dev.trimtab.core.target.NetconfProfile;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -177,7 +177,13 @@ public final class TargetCatalog {
                 new ConnectionSettings.Messages(
                         profile.messageBytesMax(), Boolean.parseBoolean(leaf(leaves, "/send-in-parts"))),
                 deletes,
-                null, profile, "netconf".equals(optional(leaves, "/protocol")) ? NetconfProfile.of(leaf(leaves, "/profile"), name -> Optional.ofNullable(optional(leaves, "/netconf/" + name))) : null);
+                null,
+                profile,
+                "netconf".equals(optional(leaves, "/protocol"))
+                        ? NetconfProfile.of(
+                                leaf(leaves, "/profile"),
+                                name -> Optional.ofNullable(optional(leaves, "/netconf/" + name)))
+                        : null);
     }
 
     private static Map<String, String> options(Map<Path, List<String>> leaves) {

@@ -1,6 +1,5 @@
 package dev.trimtab.core.read;
 
-import java.util.function.BiPredicate;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Outcome;
@@ -24,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** Gives principals their views of targets. Thread-safe; only {@link #refresh} blocks. */
 public final class ReadService {
@@ -34,7 +34,7 @@ public final class ReadService {
     private final Targets targets;
     private final Authorizer authorizer;
     private final Audit audit;
-private volatile BiPredicate<TargetId, List<Path>> backends = (_, _) -> false;
+    private volatile BiPredicate<TargetId, List<Path>> backends = (_, _) -> false;
 
     public ReadService(Targets targets, Authorizer authorizer) {
         this(targets, authorizer, Audit.NONE);
@@ -63,18 +63,21 @@ private volatile BiPredicate<TargetId, List<Path>> backends = (_, _) -> false;
     }
 
     /** Says who asks backends for their state. */
-public void refreshWith(BiPredicate<TargetId, List<Path>> asker) { backends = asker; }
+    public void refreshWith(BiPredicate<TargetId, List<Path>> asker) {
+        backends = asker;
+    }
 
-/**
- * Brings state up to date that backends give only on request, for somebody who may read the target.
- *
- * @return whether the target has to be read again
- */
-public boolean refresh(VisibleTarget visible, List<Path> paths, Content content) {
-return content != Content.CONFIG && backends.test(visible.view().snapshot().target(), paths);
-}
+    /**
+     * Brings state up to date that backends give only on request, for somebody who may read the target.
+     *
+     * @return whether the target has to be read again
+     */
+    public boolean refresh(VisibleTarget visible, List<Path> paths, Content content) {
+        return content != Content.CONFIG
+                && backends.test(visible.view().snapshot().target(), paths);
+    }
 
-/** The targets of which {@code principal} may see anything, in the order of their names. */
+    /** The targets of which {@code principal} may see anything, in the order of their names. */
     public List<VisibleTarget> all(Principal principal, Action action) {
         return targets.all().stream()
                 .map(TargetView::snapshot)

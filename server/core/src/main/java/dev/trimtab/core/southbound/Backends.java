@@ -1,6 +1,5 @@
 package dev.trimtab.core.southbound;
 
-import dev.trimtab.model.Path;
 import dev.trimtab.core.action.ActionHandler;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.southbound.backend.Remark;
@@ -8,6 +7,7 @@ import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -93,6 +93,8 @@ public interface Backends {
      */
     record Standing(String backend, Optional<TargetResult.Status> status, boolean isConnected) {}
 
-/** Asks the backends that do not report by themselves for their state; false if there are none. */
-default boolean refresh(TargetId target, List<Path> paths) { return false; }
+    /** Asks the backends that do not report by themselves for their state; false if there are none. */
+    default boolean refresh(TargetId target, List<Path> paths) {
+        return false;
+    }
 }

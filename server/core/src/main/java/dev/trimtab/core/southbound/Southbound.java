@@ -305,14 +305,21 @@ public final class Southbound implements Backends, AutoCloseable {
         return AdapterActions.find(backends(target), action);
     }
 
-    @Override public boolean refresh(TargetId target, List<Path> paths) {
-boolean isAsked = false;
-if (drives(target)) {
-for (BackendController controller : backends(target)) { isAsked |= controller.backend().map(backend -> backend.refresh(paths)).orElse(false); }
-}
-return isAsked; }
+    @Override
+    public boolean refresh(TargetId target, List<Path> paths) {
+        boolean isAsked = false;
+        if (targets.settings(target).filter(TargetSettings::hasNetconf).isPresent()) {
+            for (BackendController controller : backends(target)) {
+                isAsked |= controller
+                        .backend()
+                        .map(backend -> backend.refresh(paths))
+                        .orElse(false);
+            }
+        }
+        return isAsked;
+    }
 
-@Override
+    @Override
     public boolean drives(TargetId target) {
         return !targets.backends(target).isEmpty();
     }

@@ -27,7 +27,8 @@ public record ConnectionSettings(
         Messages messages,
         boolean deletesOnRemoval,
         @Nullable Embedded adapter,
-        DeviceProfile profile, @Nullable NetconfProfile netconf) {
+        DeviceProfile profile,
+        @Nullable NetconfProfile netconf) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
     }
@@ -53,7 +54,8 @@ public record ConnectionSettings(
                 messages,
                 false,
                 null,
-                DeviceProfile.STANDARD, null);
+                DeviceProfile.STANDARD,
+                null);
     }
 
     /** Settings for an adapter inside the server. Its name stands in the place of an address. */
@@ -70,7 +72,8 @@ public record ConnectionSettings(
                 Messages.UNBOUNDED,
                 deletesOnRemoval,
                 adapter,
-                DeviceProfile.STANDARD, null);
+                DeviceProfile.STANDARD,
+                null);
     }
 
     /** An adapter inside the server, with all that it is started with. */

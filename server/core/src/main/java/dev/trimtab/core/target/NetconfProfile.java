@@ -1,9 +1,10 @@
 package dev.trimtab.core.target;
 
-import java.util.function.BiPredicate;
-import java.util.Optional;
-import java.util.function.Function;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
 /**
  * Which parts of NETCONF are used with a device. Each is used only if the device offers it, too.
  *
@@ -11,12 +12,22 @@ import java.time.Duration;
  * @param usesRemove whether nodes are deleted with {@code remove}, and not with {@code delete}
  * @param stateInterval between two reads of the state that nobody has asked for
  */
-public record NetconfProfile(boolean offersBase11, boolean usesCandidate, boolean locks, boolean validates, boolean validatesDryRuns,
-        boolean usesRemove, boolean confirmsCommits, boolean savesStartup, Duration stateInterval) {
+public record NetconfProfile(
+        boolean offersBase11,
+        boolean usesCandidate,
+        boolean locks,
+        boolean validates,
+        boolean validatesDryRuns,
+        boolean usesRemove,
+        boolean usesInsert,
+        boolean confirmsCommits,
+        boolean savesStartup,
+        Duration stateInterval) {
 
     /** The profile with a name of the system model's leaf {@code profile}, and the single settings by the names of their leaves. */
     public static NetconfProfile of(String name, Function<String, Optional<String>> setting) {
-        BiPredicate<String, Boolean> flag = (leaf, usual) -> setting.apply(leaf).map(Boolean::parseBoolean).orElse(usual);
+        BiPredicate<String, Boolean> flag =
+                (leaf, usual) -> setting.apply(leaf).map(Boolean::parseBoolean).orElse(usual);
         boolean isFull = !name.equals("netconf-minimal");
         return new NetconfProfile(
                 flag.test("base-1-1", !name.equals("netconf-1.0")),
@@ -25,8 +36,10 @@ public record NetconfProfile(boolean offersBase11, boolean usesCandidate, boolea
                 flag.test("validate", isFull),
                 flag.test("validate-dry-runs", true),
                 flag.test("remove", true),
+                flag.test("insert", true),
                 flag.test("confirmed-commit", true),
                 flag.test("save-startup", true),
-                Duration.ofSeconds(setting.apply("state-interval").map(Long::parseLong).orElse(60L)));
+                Duration.ofSeconds(
+                        setting.apply("state-interval").map(Long::parseLong).orElse(60L)));
     }
 }

@@ -15,4 +15,8 @@ public record TargetSettings(TargetId target, ModelId model, Map<String, Connect
     public TargetSettings {
         backends = Collections.unmodifiableSortedMap(new TreeMap<>(backends));
     }
+
+    public boolean hasNetconf() {
+        return backends.values().stream().anyMatch(one -> one.netconf() != null);
+    }
 }

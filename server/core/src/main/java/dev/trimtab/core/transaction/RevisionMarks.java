@@ -1,6 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import java.time.Instant;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -14,6 +13,7 @@ import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class RevisionMarks implements AdmissionCheck {
     private final Table<String> locks;
     private final Targets targets;
     private final Jumps jumps;
-private final ConfigStore store;
+    private final ConfigStore store;
 
     /** @param cancels whether it takes back the revision before it, which was not confirmed */
     private record Undo(long revision, boolean cancels) {
@@ -48,7 +48,7 @@ private final ConfigStore store;
 
     public RevisionMarks(ConfigStore store, Targets targets) {
         this.store = store;
-this.jumps = store.jumps();
+        this.jumps = store.jumps();
         this.marks = new Table<>(store, "undos/", Codec.lines(Undo::line, Undo::parse));
         this.locks = CommitRecord.locks(store);
         this.targets = targets;
@@ -98,23 +98,26 @@ this.jumps = store.jumps();
     /** Whether a revision waits for its confirmation, or was undone without one. True where that is no longer known. */
     public boolean isUnconfirmed(TargetId target, Revision revision) {
         // The lock first: the undo removes it in the entry that adds its mark.
-        boolean isPending = isLocked(target)
-                && isNewest(target, revision);
+        boolean isPending = isLocked(target) && isNewest(target, revision);
         List<Undo> undos = undos(target);
         long next = jumps.revisions(target).next(revision.value());
         return isPending || isForgotten(undos, revision) || undos.contains(new Undo(next, true));
     }
 
     /** The deadline of the commit that locks a target, unless the target is past this revision. */
-public Optional<Instant> deadline(TargetId target, Revision revision) {
-return CommitRecord.of(target, store).filter(_ -> isNewest(target, revision)).map(stored -> stored.commit().deadline());
-}
+    public Optional<Instant> deadline(TargetId target, Revision revision) {
+        return CommitRecord.of(target, store)
+                .filter(_ -> isNewest(target, revision))
+                .map(stored -> stored.commit().deadline());
+    }
 
-private boolean isNewest(TargetId target, Revision revision) {
-return targets.find(target).filter(view -> view.snapshot().revision().compareTo(revision) > 0).isEmpty();
-}
+    private boolean isNewest(TargetId target, Revision revision) {
+        return targets.find(target)
+                .filter(view -> view.snapshot().revision().compareTo(revision) > 0)
+                .isEmpty();
+    }
 
-/** Whether a commit that changes, adds or removes the target waits for its confirmation. */
+    /** Whether a commit that changes, adds or removes the target waits for its confirmation. */
     public boolean isLocked(TargetId target) {
         return locks.find(target.value()).isPresent();
     }

@@ -1,18 +1,20 @@
 package dev.trimtab.netconf.data;
 
-import dev.trimtab.netconf.xml.XmlElement;
-import dev.trimtab.engine.schema.SchemaNode.Kind;
-import java.util.Optional;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.engine.schema.Annotations;
-import java.util.stream.Stream;
 import dev.trimtab.engine.schema.SchemaNode;
-import java.util.List;
-import dev.trimtab.model.PathElement;
-import org.jspecify.annotations.Nullable;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
-import dev.trimtab.core.southbound.backend.BackendChange;
-import static java.util.Objects.requireNonNull;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.netconf.xml.XmlElement;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Turns a change into edits. The change is made on a copy of what the device has there, and the two are compared: NETCONF has no order of
  * operations, cannot delete a leaf-list without its values, and creates the parents of what it is told to delete. For one use.
@@ -27,21 +29,34 @@ public final class EditPlan {
 
     public EditPlan(XmlData codec, BackendChange change) {
         this.codec = codec;
-        this.deletes = change.deletes().stream().filter(path -> !Annotations.isAt(path)).toList();
-        this.replacements = change.replacements().stream().filter(one -> !Annotations.isAt(one.path())).map(one -> new Write(one.path(), JsonData.tree(codec.root(), one.path(), one.json()))).toList();
-        this.updates = change.updates().stream().map(one -> new Write(one.path(), JsonData.tree(codec.root(), one.path(), one.json()))).toList();
+        this.deletes = change.deletes().stream()
+                .filter(path -> !Annotations.isAt(path))
+                .toList();
+        this.replacements = change.replacements().stream()
+                .filter(one -> !Annotations.isAt(one.path()))
+                .map(one -> new Write(one.path(), JsonData.tree(codec.root(), one.path(), one.json())))
+                .toList();
+        this.updates = change.updates().stream()
+                .map(one -> new Write(one.path(), JsonData.tree(codec.root(), one.path(), one.json())))
+                .toList();
     }
 
     /** What has to be read first; empty if the change only sets leaves. */
     public Optional<SubtreeFilter> filter() {
-        if (deletes.isEmpty() && Stream.concat(replacements.stream(), updates.stream())
-                .allMatch(write -> codec.root().descendant(write.path()).orElseThrow().kind() == Kind.LEAF)) {
+        if (deletes.isEmpty()
+                && Stream.concat(replacements.stream(), updates.stream())
+                        .allMatch(write -> codec.root()
+                                        .descendant(write.path())
+                                        .orElseThrow()
+                                        .kind()
+                                == Kind.LEAF)) {
             return Optional.empty();
         }
         var filter = new SubtreeFilter(codec.root());
         deletes.forEach(filter::add);
         replacements.forEach(write -> filter.add(write.path()));
-        updates.forEach(write -> filter.addAll(write.tree(), write.path().elements().size()));
+        updates.forEach(
+                write -> filter.addAll(write.tree(), write.path().elements().size()));
         return Optional.of(filter);
     }
 
@@ -55,16 +70,25 @@ public final class EditPlan {
         DataNode after = before.copy();
         deletes.forEach(path -> delete(after, path));
         for (Write write : replacements) {
-            if (write.path().isRoot() || write.path().elements().getLast().keys().isEmpty()) {
+            if (write.path().isRoot()
+                    || write.path().elements().getLast().keys().isEmpty()) {
                 delete(after, write.path());
                 after.merge(write.tree());
             } else {
-                after.make(write.path().parent()).put(requireNonNull(write.tree().find(write.path())));
+                after.make(write.path().parent())
+                        .put(requireNonNull(write.tree().find(write.path())));
             }
         }
         updates.forEach(write -> after.merge(write.tree()));
-        if (style.usesRemove()) { deletes.forEach(path -> assumePresent(before, after, path)); }
+        if (style.usesRemove()) {
+            deletes.forEach(path -> assumePresent(before, after, path));
+        }
         return new EditWriter(codec, style).between(before, after);
+    }
+
+    /** Whether edits move an entry with {@code insert}. */
+    public static boolean inserts(List<String> edits) {
+        return edits.stream().anyMatch(edit -> edit.contains(EditWriter.LAST));
     }
 
     private static void delete(DataNode root, Path path) {
@@ -79,14 +103,23 @@ public final class EditPlan {
     /** A device may hide a node that it has, such as a password. It is removed all the same, unless that could create something above it. */
     private static void assumePresent(DataNode before, DataNode after, Path path) {
         SchemaNode schema = before.schema().descendant(path).orElseThrow();
-        boolean needsValue = schema.kind() == Kind.LEAF_LIST || (schema.kind() == Kind.LEAF && schema.type().resolved().base() == LeafType.Base.UNION);
-        if (path.isRoot() || needsValue || path.elements().getLast().keys().size() < schema.keys().size()) { return; }
+        boolean needsValue = schema.kind() == Kind.LEAF_LIST
+                || (schema.kind() == Kind.LEAF && schema.type().resolved().base() == LeafType.Base.UNION);
+        if (path.isRoot()
+                || needsValue
+                || path.elements().getLast().keys().size() < schema.keys().size()) {
+            return;
+        }
         SchemaNode above = requireNonNull(schema.parent());
         Path anchor = path.parent();
-        while (above.kind() == Kind.CONTAINER && !above.presence() && above.choices().isEmpty()) {
+        while (above.kind() == Kind.CONTAINER
+                && !above.presence()
+                && above.choices().isEmpty()) {
             above = requireNonNull(above.parent());
             anchor = anchor.parent();
         }
-        if (before.find(anchor) != null && after.find(anchor) != null && after.find(path) == null) { before.make(path); }
+        if (before.find(anchor) != null && after.find(anchor) != null && after.find(path) == null) {
+            before.make(path);
+        }
     }
 }

@@ -4,6 +4,15 @@ package dev.trimtab.netconf.data;
  * How edits are written for a device.
  *
  * @param usesRemove whether it has the operation {@code remove}
- * @param isSingle whether all has to be in one edit-config. Otherwise a first one deletes the entries that move, which needs no {@code insert}
  */
-public record EditStyle(boolean usesRemove, boolean isSingle) {}
+public record EditStyle(boolean usesRemove, Move move) {
+    /** How an entry gets to the end of its ordered list. */
+    public enum Move {
+        /** A first edit deletes it, and a second adds it. Atomic only in a candidate. */
+        TWO_EDITS,
+        /** With the attribute {@code insert}. */
+        INSERT,
+        /** One edit deletes and adds it. */
+        ONE_EDIT
+    }
+}

@@ -1,19 +1,21 @@
 package dev.trimtab.netconf.data;
 
-import dev.trimtab.engine.schema.SchemaNode.Kind;
-import java.util.Optional;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.UncheckedIOException;
-import dev.trimtab.engine.schema.SchemaNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.model.Path;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.trimtab.model.Path;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
 /** Nodes from and to the JSON of RFC 7951, which the port to backends has. */
 public final class JsonData {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private JsonData() {}
 
@@ -28,12 +30,16 @@ public final class JsonData {
                 addMember(root.make(path.parent()), path.elements().getLast().name(), value);
             }
             return root;
-        } catch (IOException _) { throw new UnwritableException(path, "a value is too long"); }
+        } catch (IOException _) {
+            throw new UnwritableException(path, "a value is too long");
+        }
     }
 
     /** Annotations are left out: they are for the clients of this server. */
     static DataNode fill(DataNode node, JsonNode object) {
-        object.propertyStream().filter(member -> !member.getKey().startsWith("@")).forEach(member -> addMember(node, member.getKey(), member.getValue()));
+        object.propertyStream()
+                .filter(member -> !member.getKey().startsWith("@"))
+                .forEach(member -> addMember(node, member.getKey(), member.getValue()));
         return node;
     }
 
@@ -50,28 +56,47 @@ public final class JsonData {
     }
 
     private static DataNode leaf(SchemaNode schema, JsonNode value) {
-        return new DataNode(schema, value.isFloatingPointNumber() ? value.decimalValue().toPlainString() : value.asText());
+        return new DataNode(
+                schema, value.isFloatingPointNumber() ? value.decimalValue().toPlainString() : value.asText());
     }
 
     /** What a tree has at a path. A node that the model lacks is an empty object, so that readers name it. */
     public static Optional<byte[]> at(DataNode root, Path path) {
         boolean isObject = path.isRoot() || !path.elements().getLast().keys().isEmpty();
         DataNode node = root.find(isObject ? path : path.parent());
-        if (node == null) { return Optional.empty(); }
-        SchemaNode member = isObject ? null : DataNode.childSchema(node.schema(), path.elements().getLast().name());
-        if (member != null && node.instances(member).isEmpty()) { return Optional.empty(); }
+        if (node == null) {
+            return Optional.empty();
+        }
+        SchemaNode member = isObject
+                ? null
+                : DataNode.childSchema(node.schema(), path.elements().getLast().name());
+        if (member != null && node.instances(member).isEmpty()) {
+            return Optional.empty();
+        }
         var bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = JSON.createGenerator(bytes)) {
-            if (member == null) { write(node, out); } else { writeMember(node, member, out); }
-        } catch (IOException e) { throw new UncheckedIOException("writing to memory", e); }
+            if (member == null) {
+                write(node, out);
+            } else {
+                writeMember(node, member, out);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory", e);
+        }
         return Optional.of(bytes.toByteArray());
     }
 
     private static void writeMember(DataNode parent, SchemaNode member, JsonGenerator out) throws IOException {
         boolean isArray = member.kind() == Kind.LIST || member.kind() == Kind.LEAF_LIST;
-        if (isArray) { out.writeStartArray(); }
-        for (DataNode node : parent.instances(member).values()) { write(node, out); }
-        if (isArray) { out.writeEndArray(); }
+        if (isArray) {
+            out.writeStartArray();
+        }
+        for (DataNode node : parent.instances(member).values()) {
+            write(node, out);
+        }
+        if (isArray) {
+            out.writeEndArray();
+        }
     }
 
     private static void write(DataNode node, JsonGenerator out) throws IOException {
@@ -79,7 +104,11 @@ public final class JsonData {
             case ANYDATA -> out.writeRawValue(node.value());
             case LEAF, LEAF_LIST -> {
                 Optional<Object> value = node.parsed();
-                if (value.isPresent()) { node.schema().type().codec().toJson(value.get(), out, true); } else { out.writeString(node.value()); }
+                if (value.isPresent()) {
+                    node.schema().type().codec().toJson(value.get(), out, true);
+                } else {
+                    out.writeString(node.value());
+                }
             }
             case ROOT, CONTAINER, LIST -> {
                 out.writeStartObject();
@@ -87,7 +116,10 @@ public final class JsonData {
                     out.writeFieldName(member.qualifiedName());
                     writeMember(node, member, out);
                 }
-                for (String name : node.unknown()) { out.writeObjectFieldStart(name); out.writeEndObject(); }
+                for (String name : node.unknown()) {
+                    out.writeObjectFieldStart(name);
+                    out.writeEndObject();
+                }
                 out.writeEndObject();
             }
         }

@@ -1,23 +1,24 @@
 package dev.trimtab.netconf.data;
 
-import dev.trimtab.netconf.xml.XmlElement;
-import dev.trimtab.engine.schema.SchemaNode.Kind;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
-import java.util.HashMap;
-import java.util.function.BiFunction;
-import dev.trimtab.engine.schema.SchemaNode;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.netconf.xml.XmlElement;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.opendaylight.yangtools.yang.common.QName;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 
 /** The values that XML spells with prefixes: identities and instance-identifiers. A module's name is its prefix. Immutable. */
 final class XmlValues {
     /** A literal, or the name of a node or a key. */
-    private static final Pattern TOKEN = Pattern.compile("'[^']*'|\"[^\"]*\"|([/\\[])\\s*(?:([\\w.-]+):)?([a-zA-Z_][\\w.-]*)");
+    private static final Pattern TOKEN =
+            Pattern.compile("'[^']*'|\"[^\"]*\"|([/\\[])\\s*(?:([\\w.-]+):)?([a-zA-Z_][\\w.-]*)");
 
     private final SchemaNode root;
     private final Map<String, String> byNamespace = new HashMap<>();
@@ -34,28 +35,48 @@ final class XmlValues {
     }
 
     /** The name of the module with a namespace; the namespace itself if the model has none. */
-    String module(String namespace) { return byNamespace.getOrDefault(namespace, namespace); }
+    String module(String namespace) {
+        return byNamespace.getOrDefault(namespace, namespace);
+    }
 
     /** Some devices do not declare a prefix, and mean the one that a module gives itself. */
     private String module(String prefix, XmlElement.Scope scope) {
-        return scope.namespace(prefix).map(this::module).orElseGet(() -> namespaces.containsKey(prefix) ? prefix : byOwnPrefix.getOrDefault(prefix, prefix));
+        return scope.namespace(prefix)
+                .map(this::module)
+                .orElseGet(() -> namespaces.containsKey(prefix) ? prefix : byOwnPrefix.getOrDefault(prefix, prefix));
     }
 
     static boolean mayHavePrefixes(LeafType type) {
         LeafType resolved = type.resolved();
-        return resolved.base() == LeafType.Base.IDENTITYREF || resolved.base() == LeafType.Base.INSTANCE_IDENTIFIER || resolved.members().stream().anyMatch(XmlValues::mayHavePrefixes);
+        return resolved.base() == LeafType.Base.IDENTITYREF
+                || resolved.base() == LeafType.Base.INSTANCE_IDENTIFIER
+                || resolved.members().stream().anyMatch(XmlValues::mayHavePrefixes);
     }
 
     DataNode read(SchemaNode leaf, String text, XmlElement.Scope scope) {
         String bare = text.strip();
         if (mayHavePrefixes(leaf.type())) {
             int colon = bare.indexOf(':');
-            var named = new DataNode(leaf, bare.startsWith("/")
-                    ? path(bare, prefix -> module(prefix, scope), false, (key, literal) -> key.type().takes(literal) || literal.startsWith("/") ? literal : read(key, literal, scope).value())
-                    : module(bare.substring(0, Math.max(colon, 0)), scope) + ":" + bare.substring(colon + 1));
-            if (named.parsed().filter(value -> value instanceof QName || value instanceof YangInstanceIdentifier).isPresent()) { return named; }
+            var named = new DataNode(
+                    leaf,
+                    bare.startsWith("/")
+                            ? path(
+                                    bare,
+                                    prefix -> module(prefix, scope),
+                                    false,
+                                    (key, literal) -> key.type().takes(literal) || literal.startsWith("/")
+                                            ? literal
+                                            : read(key, literal, scope).value())
+                            : module(bare.substring(0, Math.max(colon, 0)), scope) + ":" + bare.substring(colon + 1));
+            if (named.parsed()
+                    .filter(value -> value instanceof QName || value instanceof YangInstanceIdentifier)
+                    .isPresent()) {
+                return named;
+            }
         }
-        if (leaf.type().resolved().base() == LeafType.Base.BINARY) { return new DataNode(leaf, text.replaceAll("\\s", "")); }
+        if (leaf.type().resolved().base() == LeafType.Base.BINARY) {
+            return new DataNode(leaf, text.replaceAll("\\s", ""));
+        }
         return new DataNode(leaf, bare.equals(text) || leaf.type().takes(text) ? text : bare);
     }
 
@@ -66,14 +87,20 @@ final class XmlValues {
             return module;
         };
         return switch (mayHavePrefixes(leaf.schema().type()) ? leaf.parsed().orElse("") : "") {
-            case QName identity -> declare.apply(module(identity.getNamespace().toString())) + ":" + identity.getLocalName();
-            case YangInstanceIdentifier _ -> path(leaf.canonical(), declare, true, (key, literal) -> write(new DataNode(key, literal), declared));
+            case QName identity ->
+                declare.apply(module(identity.getNamespace().toString())) + ":" + identity.getLocalName();
+            case YangInstanceIdentifier _ ->
+                path(leaf.canonical(), declare, true, (key, literal) -> write(new DataNode(key, literal), declared));
             default -> leaf.value();
         };
     }
 
     /** Spells an instance-identifier anew: with a module at each name, or only where it changes. */
-    private String path(String text, UnaryOperator<String> modules, boolean qualifiesAll, BiFunction<SchemaNode, String, String> literals) {
+    private String path(
+            String text,
+            UnaryOperator<String> modules,
+            boolean qualifiesAll,
+            BiFunction<SchemaNode, String, String> literals) {
         var out = new StringBuilder();
         SchemaNode node = root;
         SchemaNode last = root;
@@ -82,12 +109,23 @@ final class XmlValues {
             String found = token.group();
             token.appendReplacement(out, "");
             if (token.group(1) == null) {
-                if (last.kind() != Kind.LEAF && last.kind() != Kind.LEAF_LIST) { return text; }
-                out.append(found.charAt(0)).append(literals.apply(last, found.substring(1, found.length() - 1))).append(found.charAt(0));
+                if (last.kind() != Kind.LEAF && last.kind() != Kind.LEAF_LIST) {
+                    return text;
+                }
+                out.append(found.charAt(0))
+                        .append(literals.apply(last, found.substring(1, found.length() - 1)))
+                        .append(found.charAt(0));
             } else {
-                SchemaNode child = node.child((token.group(2) == null ? node.module() : modules.apply(token.group(2))) + ":" + token.group(3));
-                if (child == null) { return text; }
-                out.append(token.group(1)).append(qualifiesAll || !child.module().equals(node.module()) ? child.qualifiedName() : child.name());
+                SchemaNode child = node.child((token.group(2) == null ? node.module() : modules.apply(token.group(2)))
+                        + ":" + token.group(3));
+                if (child == null) {
+                    return text;
+                }
+                out.append(token.group(1))
+                        .append(
+                                qualifiesAll || !child.module().equals(node.module())
+                                        ? child.qualifiedName()
+                                        : child.name());
                 last = child;
                 node = token.group(1).equals("/") ? child : node;
             }

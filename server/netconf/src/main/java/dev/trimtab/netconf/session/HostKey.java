@@ -12,6 +12,9 @@ import org.apache.sshd.common.config.keys.PublicKeyEntry;
  */
 public record HostKey(String type, String fingerprint, String line) {
     static HostKey of(String address, int port, PublicKey key) {
-        return new HostKey(KeyUtils.getKeyType(key), KeyUtils.getFingerPrint(key), (port == 22 ? address : "[" + address + "]:" + port) + " " + PublicKeyEntry.toString(key));
+        return new HostKey(
+                KeyUtils.getKeyType(key),
+                KeyUtils.getFingerPrint(key),
+                (port == 22 ? address : "[" + address + "]:" + port) + " " + PublicKeyEntry.toString(key));
     }
 }

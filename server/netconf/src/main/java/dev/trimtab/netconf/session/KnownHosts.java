@@ -1,11 +1,11 @@
 package dev.trimtab.netconf.session;
 
-import java.io.IOException;
-import java.util.List;
-import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import dev.trimtab.connections.Credentials;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.PublicKey;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.sshd.client.config.hosts.KnownHostEntry;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
@@ -18,10 +18,13 @@ record KnownHosts(List<PublicKey> keys) {
         try {
             for (String line : credentials.text("known_hosts").lines().toList()) {
                 KnownHostEntry entry = KnownHostEntry.parseKnownHostEntry(line);
-                if (entry == null) { continue; }
+                if (entry == null) {
+                    continue;
+                }
                 boolean isRevoked = "revoked".equals(entry.getMarker());
                 if (isRevoked || (entry.getMarker() == null && entry.isHostMatch(address, port))) {
-                    (isRevoked ? revoked : pinned).add(entry.getKeyEntry().resolvePublicKey(null, PublicKeyEntryResolver.FAILING));
+                    (isRevoked ? revoked : pinned)
+                            .add(entry.getKeyEntry().resolvePublicKey(null, PublicKeyEntryResolver.FAILING));
                 }
             }
         } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
@@ -31,7 +34,9 @@ record KnownHosts(List<PublicKey> keys) {
         return new KnownHosts(pinned);
     }
 
-    boolean has(PublicKey key) { return keys.stream().anyMatch(one -> KeyUtils.compareKeys(one, key)); }
+    boolean has(PublicKey key) {
+        return keys.stream().anyMatch(one -> KeyUtils.compareKeys(one, key));
+    }
 
     /** Whether one of the keys signs with this algorithm. */
     boolean signsWith(String algorithm) {

@@ -1,23 +1,25 @@
 package dev.trimtab.netconf.session;
 
 import dev.trimtab.netconf.xml.XmlElement;
-import java.util.Optional;
 import dev.trimtab.netconf.xml.XmlReader;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
 import dev.trimtab.netconf.xml.XmlText;
 import java.io.IOException;
-import java.util.concurrent.locks.ReentrantLock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+
 /** One session. RPCs take turns. Any {@link IOException} ends the session, since the next reply could not be told from this one. Thread-safe. */
 public final class NetconfSession implements AutoCloseable {
     private static final String BASE = "urn:ietf:params:netconf:base:";
 
     /** With these, one reply takes about a quarter of the heap at most. */
     private static final long ELEMENTS_MAX = Runtime.getRuntime().maxMemory() / 2048;
+
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
 
     private final Transport transport;
@@ -31,13 +33,21 @@ public final class NetconfSession implements AutoCloseable {
     private volatile String problem = "";
 
     /** Exchanges the hellos. */
-    public NetconfSession(Transport transport, boolean offersBase11, Duration timeout, long replyBytesMax) throws IOException {
+    public NetconfSession(Transport transport, boolean offersBase11, Duration timeout, long replyBytesMax)
+            throws IOException {
         this.transport = transport;
         this.framing = new Framing(transport.in(), transport.out(), Math.min(replyBytesMax, BYTES_MAX));
         this.timeout = timeout;
-        String offered = XmlText.element("capability", "", BASE + "1.0") + (offersBase11 ? XmlText.element("capability", "", BASE + "1.1") : "");
-        XmlElement hello = exchange(XmlText.element("hello", XmlText.attribute("xmlns", XmlText.NETCONF), XmlText.element("capabilities", "", offered))).root();
-        this.capabilities = hello.all("capabilities", "capability").stream().map(one -> one.textAt().intern()).toList();
+        String offered = XmlText.element("capability", "", BASE + "1.0")
+                + (offersBase11 ? XmlText.element("capability", "", BASE + "1.1") : "");
+        XmlElement hello = exchange(XmlText.element(
+                        "hello",
+                        XmlText.attribute("xmlns", XmlText.NETCONF),
+                        XmlText.element("capabilities", "", offered)))
+                .root();
+        this.capabilities = hello.all("capabilities", "capability").stream()
+                .map(one -> one.textAt().intern())
+                .toList();
         this.id = hello.textAt("session-id");
         this.isBase11 = offersBase11 && capabilities.contains(BASE + "1.1");
         if (isBase11) {
@@ -48,11 +58,17 @@ public final class NetconfSession implements AutoCloseable {
     }
 
     /** The device's number for this session. */
-    public String id() { return id; }
+    public String id() {
+        return id;
+    }
 
-    public boolean isBase11() { return isBase11; }
+    public boolean isBase11() {
+        return isBase11;
+    }
 
-    public List<String> capabilities() { return capabilities; }
+    public List<String> capabilities() {
+        return capabilities;
+    }
 
     /** Whether the device has a capability, such as {@code validate} in any version, or {@code validate:1.1}. */
     public boolean has(String capability) {
@@ -60,30 +76,50 @@ public final class NetconfSession implements AutoCloseable {
         return capabilities.stream().anyMatch(one -> one.startsWith(start));
     }
 
+    /** Whether the device runs netconfd, which has faults that need care. */
+    public boolean isNetconfd() {
+        return capabilities.stream().anyMatch(one -> one.contains("module=yuma"));
+    }
+
     /** Sends an operation, and gives the {@code rpc-reply}. Warnings are no failure. */
     public XmlElement call(String operation) throws IOException, RpcException {
         turn.lock();
         try {
             String number = Long.toString(++messages);
-            XmlReader.Message reply = exchange(XmlText.element("rpc", XmlText.attribute("xmlns", XmlText.NETCONF) + XmlText.attribute("message-id", number), operation));
-            List<XmlElement> errors = reply.root().all("rpc-error").stream().filter(error -> !error.textAt("error-severity").equals("warning")).toList();
+            XmlReader.Message reply = exchange(XmlText.element(
+                    "rpc",
+                    XmlText.attribute("xmlns", XmlText.NETCONF) + XmlText.attribute("message-id", number),
+                    operation));
+            List<XmlElement> errors = reply.root().all("rpc-error").stream()
+                    .filter(error -> !error.textAt("error-severity").equals("warning"))
+                    .toList();
             boolean isOurs = reply.id().equals(number) || (reply.id().isEmpty() && !errors.isEmpty());
-            if (!reply.root().name().equals("rpc-reply") || !isOurs) { throw fail("the reply does not belong to the request"); }
-            if (!errors.isEmpty()) { throw new RpcException(errors); }
+            if (!reply.root().name().equals("rpc-reply") || !isOurs) {
+                throw fail("the reply does not belong to the request");
+            }
+            if (!errors.isEmpty()) {
+                throw new RpcException(errors);
+            }
             return reply.root();
-        } finally { turn.unlock(); }
+        } finally {
+            turn.unlock();
+        }
     }
 
     /** Sends an operation that is answered with {@code ok}, or with nothing but warnings. */
     public void run(String operation) throws IOException, RpcException {
         XmlElement reply = call(operation);
-        if (reply.all("ok").isEmpty() && reply.all("rpc-error").isEmpty()) { throw fail("the reply has neither ok nor an error"); }
+        if (reply.all("ok").isEmpty() && reply.all("rpc-error").isEmpty()) {
+            throw fail("the reply has neither ok nor an error");
+        }
     }
 
     /** Sends an operation that is answered with {@code data}, and gives that. */
     public XmlElement data(String operation) throws IOException, RpcException {
         List<XmlElement> data = call(operation).all("data");
-        if (data.size() != 1) { throw fail("the reply has neither data nor an error"); }
+        if (data.size() != 1) {
+            throw fail("the reply has neither data nor an error");
+        }
         return data.getFirst();
     }
 
@@ -94,10 +130,13 @@ public final class NetconfSession implements AutoCloseable {
 
     /** A datastore, as far as a subtree filter selects it; without one, all of it. */
     public XmlElement getConfig(String datastore, Optional<String> subtree) throws IOException, RpcException {
-        return data("<get-config><source><" + datastore + "/></source>" + subtree.map(NetconfSession::filter).orElse("") + "</get-config>");
+        return data("<get-config><source><" + datastore + "/></source>"
+                + subtree.map(NetconfSession::filter).orElse("") + "</get-config>");
     }
 
-    private static String filter(String subtree) { return XmlText.element("filter", " type=\"subtree\"", subtree); }
+    private static String filter(String subtree) {
+        return XmlText.element("filter", " type=\"subtree\"", subtree);
+    }
 
     private XmlReader.Message exchange(String xml) throws IOException {
         var answered = new CompletableFuture<Boolean>();
@@ -106,12 +145,16 @@ public final class NetconfSession implements AutoCloseable {
             return false;
         });
         try {
-            if (!isOpen()) { throw new IOException(problem()); }
+            if (!isOpen()) {
+                throw new IOException(problem());
+            }
             framing.send(xml);
             return XmlReader.read(framing.next(), ELEMENTS_MAX);
         } catch (IOException | IllegalStateException e) {
             throw fail(String.valueOf(e.getMessage()));
-        } finally { answered.complete(true); }
+        } finally {
+            answered.complete(true);
+        }
     }
 
     private IOException fail(String reason) {
@@ -121,23 +164,34 @@ public final class NetconfSession implements AutoCloseable {
 
     /** Closes it. The first reason stays. */
     public void end(String reason) {
-        if (problem.isEmpty()) { problem = reason; }
+        if (problem.isEmpty()) {
+            problem = reason;
+        }
         close();
     }
 
     /** Why it has ended. */
-    public String problem() { return problem.isEmpty() ? "the connection was lost" : problem; }
+    public String problem() {
+        return problem.isEmpty() ? "the connection was lost" : problem;
+    }
 
-    public boolean isOpen() { return !transport.closed().isDone(); }
+    public boolean isOpen() {
+        return !transport.closed().isDone();
+    }
 
     /** Waits for its end; false if it is still open. */
     public boolean awaitEnd(Duration longest) throws InterruptedException {
         try {
             transport.closed().get(longest.toMillis(), TimeUnit.MILLISECONDS);
             return true;
-        } catch (ExecutionException | TimeoutException _) { return !isOpen(); }
+        } catch (ExecutionException | TimeoutException _) {
+            return !isOpen();
+        }
     }
 
     /** The device then releases the session's locks, and undoes its unconfirmed commit. */
-    @Override public void close() { transport.closed().complete(true); }
+    @Override
+    public void close() {
+        transport.closed().complete(true);
+    }
 }

@@ -1,38 +1,39 @@
 package dev.trimtab.netconf.session;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.base.Throwables;
+import dev.trimtab.connections.Credentials;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.PublicKey;
 import java.time.Duration;
 import java.util.Comparator;
-import org.apache.sshd.common.NamedResource;
-import java.util.concurrent.TimeoutException;
-import java.io.ByteArrayInputStream;
-import java.security.KeyPair;
-import java.io.OutputStream;
-import java.security.GeneralSecurityException;
-import java.util.concurrent.CompletableFuture;
-import dev.trimtab.connections.Credentials;
-import org.apache.sshd.common.util.security.SecurityUtils;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.io.IOException;
 import java.util.EnumSet;
-import static java.util.Objects.requireNonNull;
-import java.security.PublicKey;
-import java.nio.channels.UnresolvedAddressException;
-import com.google.common.base.Throwables;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.channel.ChannelSubsystem;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.client.session.ClientSession.ClientSessionEvent;
 import org.apache.sshd.common.AttributeRepository;
+import org.apache.sshd.common.NamedResource;
 import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.SshException;
 import org.apache.sshd.common.future.CancelOption;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
+import org.apache.sshd.common.util.security.SecurityUtils;
 import org.apache.sshd.core.CoreModuleProperties;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the subsystem {@code netconf} of SSH servers. It uses nothing of the user's own SSH setup, and logs in only to a host whose key the
@@ -49,9 +50,13 @@ public final class SshDialer implements AutoCloseable {
 
     /** What one connection accepts, and what it was shown. */
     private record Contact(KnownHosts pinned, AtomicReference<@Nullable PublicKey> shown) {
-        Contact(KnownHosts pinned) { this(pinned, new AtomicReference<>()); }
+        Contact(KnownHosts pinned) {
+            this(pinned, new AtomicReference<>());
+        }
 
-        static Contact of(Session session) { return ((ClientSession) session).getConnectionContext().getAttribute(CONTACT); }
+        static Contact of(Session session) {
+            return ((ClientSession) session).getConnectionContext().getAttribute(CONTACT);
+        }
     }
 
     public SshDialer() {
@@ -62,7 +67,10 @@ public final class SshDialer implements AutoCloseable {
             return Contact.of(session).pinned().has(key);
         });
         client.addSessionListener(new SessionListener() {
-            @Override public void sessionCreated(Session session) { preferPinned(session); }
+            @Override
+            public void sessionCreated(Session session) {
+                preferPinned(session);
+            }
         });
         CoreModuleProperties.NIO_WORKERS.set(client, 2);
         CoreModuleProperties.TCP_NODELAY.set(client, true);
@@ -79,7 +87,8 @@ public final class SshDialer implements AutoCloseable {
         KnownHosts pinned = Contact.of(session).pinned();
         session.setSignatureFactories(session.getSignatureFactories().stream()
                 .filter(algorithm -> !algorithm.getName().contains("-cert-"))
-                .sorted(Comparator.comparing(algorithm -> !pinned.signsWith(algorithm.getName()))).toList());
+                .sorted(Comparator.comparing(algorithm -> !pinned.signsWith(algorithm.getName())))
+                .toList());
     }
 
     /** Asks a host for its key, and does not log in. */
@@ -99,7 +108,9 @@ public final class SshDialer implements AutoCloseable {
         ClientSession session = connect(credentials.require("username").token(), address, port, timeout, contact);
         try {
             PublicKey shown = requireNonNull(contact.shown().get());
-            if (!contact.pinned().has(shown)) { throw notPinned(address, port, shown, contact.pinned(), credentials.name()); }
+            if (!contact.pinned().has(shown)) {
+                throw notPinned(address, port, shown, contact.pinned(), credentials.name());
+            }
             logIn(session, credentials, timeout);
             return subsystem(session, timeout);
         } catch (IOException | RuntimeException e) {
@@ -110,38 +121,53 @@ public final class SshDialer implements AutoCloseable {
 
     private static IOException notPinned(String address, int port, PublicKey shown, KnownHosts pinned, String name) {
         HostKey key = HostKey.of(address, port, shown);
-        return new IOException("its host key " + (pinned.keys().isEmpty() ? "is not accepted yet" : "has changed") + ": it shows " + key.type() + " " + key.fingerprint()
-                + ". If that is the device's, pin it in known_hosts of the credentials: store them again with 'trimtab credentials set " + name
+        return new IOException("its host key " + (pinned.keys().isEmpty() ? "is not accepted yet" : "has changed")
+                + ": it shows " + key.type() + " " + key.fingerprint()
+                + ". If that is the device's, pin it in known_hosts of the credentials: store them again with 'trimtab credentials set "
+                + name
                 + " ... --ssh-host " + (address.contains(":") ? "[" + address + "]" : address) + ":" + port + "'");
     }
 
     /** Returns when the host has shown its key. */
-    private ClientSession connect(String user, String address, int port, Duration timeout, Contact contact) throws IOException {
+    private ClientSession connect(String user, String address, int port, Duration timeout, Contact contact)
+            throws IOException {
         ClientSession session;
         try {
             session = client.connect(user, address, port, AttributeRepository.ofKeyValuePair(CONTACT, contact))
-                    .verify(timeout, CancelOption.CANCEL_ON_TIMEOUT, CancelOption.CANCEL_ON_INTERRUPT).getSession();
+                    .verify(timeout, CancelOption.CANCEL_ON_TIMEOUT, CancelOption.CANCEL_ON_INTERRUPT)
+                    .getSession();
         } catch (IOException | UnresolvedAddressException e) {
-            throw new IOException(switch (Throwables.getRootCause(e)) {
-                case UnresolvedAddressException _ -> "the name is not known";
-                case TimeoutException _ -> "no connection within " + timeout.toSeconds() + " s";
-                case Throwable cause -> "no connection: " + cause.getMessage();
-            }, e);
+            throw new IOException(
+                    switch (Throwables.getRootCause(e)) {
+                        case UnresolvedAddressException _ -> "the name is not known";
+                        case TimeoutException _ -> "no connection within " + timeout.toSeconds() + " s";
+                        case Throwable cause -> "no connection: " + cause.getMessage();
+                    },
+                    e);
         }
         session.waitFor(EnumSet.of(ClientSessionEvent.WAIT_AUTH, ClientSessionEvent.CLOSED), timeout);
         if (contact.shown().get() == null) {
             boolean isSsh = session.getServerVersion() != null;
             session.close(true);
-            throw new IOException(isSsh ? "the SSH key exchange failed; the device may have only outdated algorithms" : "it does not answer in SSH");
+            throw new IOException(
+                    isSsh
+                            ? "the SSH key exchange failed; the device may have only outdated algorithms"
+                            : "it does not answer in SSH");
         }
         return session;
     }
 
     private static void logIn(ClientSession session, Credentials credentials, Duration timeout) throws IOException {
         String password = credentials.text("password");
-        if (password.isEmpty() && !credentials.has(KEY)) { throw credentials.problem("SSH needs the file password or " + KEY); }
-        if (credentials.has(KEY)) { keys(credentials).forEach(session::addPublicKeyIdentity); }
-        if (!password.isEmpty()) { session.addPasswordIdentity(password); }
+        if (password.isEmpty() && !credentials.has(KEY)) {
+            throw credentials.problem("SSH needs the file password or " + KEY);
+        }
+        if (credentials.has(KEY)) {
+            keys(credentials).forEach(session::addPublicKeyIdentity);
+        }
+        if (!password.isEmpty()) {
+            session.addPasswordIdentity(password);
+        }
         try {
             session.auth().verify(timeout);
         } catch (SshException e) {
@@ -165,12 +191,17 @@ public final class SshDialer implements AutoCloseable {
         channel.setErr(OutputStream.nullOutputStream());
         try {
             channel.open().verify(timeout);
-        } catch (IOException e) { throw new IOException("it accepts the login, but does not start NETCONF", e); }
+        } catch (IOException e) {
+            throw new IOException("it accepts the login, but does not start NETCONF", e);
+        }
         var closed = new CompletableFuture<Boolean>();
         channel.addCloseFutureListener(_ -> closed.complete(true));
         var _ = closed.thenRun(() -> Thread.startVirtualThread(() -> session.close(true)));
         return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
     }
 
-    @Override public void close() { client.stop(); }
+    @Override
+    public void close() {
+        client.stop();
+    }
 }

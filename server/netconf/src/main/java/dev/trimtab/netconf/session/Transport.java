@@ -1,8 +1,9 @@
 package dev.trimtab.netconf.session;
 
-import java.util.concurrent.CompletableFuture;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
+
 /**
  * The bytes of one session.
  *

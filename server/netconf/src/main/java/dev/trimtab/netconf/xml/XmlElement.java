@@ -1,10 +1,11 @@
 package dev.trimtab.netconf.xml;
 
 import java.util.List;
-import java.util.stream.Stream;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An element of a reply.
  *
@@ -12,9 +13,11 @@ import java.util.Map;
  */
 public record XmlElement(String namespace, String name, String text, List<XmlElement> children, Scope scope) {
     /** The namespaces that an element declares, by their prefixes. */
-    public record Scope(Map<String, String> declared, @Nullable Scope outer) {
+    public record Scope(
+            Map<String, String> declared, @Nullable Scope outer) {
         public Optional<String> namespace(String prefix) {
-            return Optional.ofNullable(declared.get(prefix)).or(() -> outer == null ? Optional.empty() : outer.namespace(prefix));
+            return Optional.ofNullable(declared.get(prefix))
+                    .or(() -> outer == null ? Optional.empty() : outer.namespace(prefix));
         }
     }
 

@@ -10,12 +10,21 @@ public final class XmlText {
 
     /** Text as content. It cannot end a message either, since {@code >} is escaped. */
     public static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\r", "&#13;");
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\r", "&#13;");
     }
 
     /** Whether XML 1.0 has all characters of a text. */
     public static boolean canCarry(String text) {
-        return text.codePoints().allMatch(c -> c == '\t' || c == '\n' || c == '\r' || (c >= ' ' && c < 0xD800) || (c >= 0xE000 && c <= 0xFFFD) || c > 0xFFFF);
+        return text.codePoints()
+                .allMatch(c -> c == '\t'
+                        || c == '\n'
+                        || c == '\r'
+                        || (c >= ' ' && c < 0xD800)
+                        || (c >= 0xE000 && c <= 0xFFFD)
+                        || c > 0xFFFF);
     }
 
     /** An attribute, with a blank before it. */

@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.data;
 
-import java.util.function.Supplier;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.EntityTag;
 import dev.trimtab.api.rest.http.Fingerprints;
@@ -31,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** GET and HEAD of the resources of models. */
 public final class ModelReads {
@@ -103,12 +103,13 @@ public final class ModelReads {
     }
 
     private ModelRequest request(Context ctx, Query query, Principal principal) {
-Supplier<ModelRequest> read = () -> ModelRequest.of(ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
-ModelRequest request = read.get();
-return configurations.refresh(request.visible(), request.path(), content(query)) ? read.get() : request;
-}
+        Supplier<ModelRequest> read = () -> ModelRequest.of(
+                ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
+        ModelRequest request = read.get();
+        return configurations.refresh(request.visible(), request.path(), content(query)) ? read.get() : request;
+    }
 
-private static VisibleTarget fields(Query query, ModelRequest request) {
+    private static VisibleTarget fields(Query query, ModelRequest request) {
         String fields = query.text("fields");
         if (fields == null) {
             return request.visible();

@@ -48,11 +48,12 @@ public record TriedSettings(TargetView system, boolean needsOthers) {
                         TransactionRequest.operations(ctx.bodyAsBytes(), platform.transactions()::checkCount).stream())
                 .filter(operation -> operation.target().equals(TargetId.SYSTEM))
                 .toList();
-        return of(platform, principal, operations); }
+        return of(platform, principal, operations);
+    }
 
-/** The same for some operations on {@code system}. */
-public static TriedSettings of(Platform platform, Principal principal, List<Operation> operations) {
-Optional<Objection> objection = operations.isEmpty()
+    /** The same for some operations on {@code system}. */
+    public static TriedSettings of(Platform platform, Principal principal, List<Operation> operations) {
+        Optional<Objection> objection = operations.isEmpty()
                 ? Optional.empty()
                 : Objection.deciding(platform.transactions()
                         .tryOut(new Command(principal, operations))

@@ -1,7 +1,5 @@
 package dev.trimtab.api.rest.node;
 
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.model.Path;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
@@ -12,6 +10,8 @@ import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +89,8 @@ public final class Configurations {
         return reads.read(principal, Action.READ, target);
     }
 
-/** See {@link ReadService#refresh}. */
-public boolean refresh(VisibleTarget visible, Path path, Content content) { return reads.refresh(visible, List.of(path), content); }
+    /** See {@link ReadService#refresh}. */
+    public boolean refresh(VisibleTarget visible, Path path, Content content) {
+        return reads.refresh(visible, List.of(path), content);
+    }
 }

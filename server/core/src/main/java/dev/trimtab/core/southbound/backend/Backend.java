@@ -1,8 +1,8 @@
 package dev.trimtab.core.southbound.backend;
 
-import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.core.action.ActionCall;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import java.util.List;
@@ -35,9 +35,11 @@ public interface Backend extends AutoCloseable {
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
     /** Present if the backend can undo a change by itself in this session. */
-default Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException { return Optional.empty(); }
+    default Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException {
+        return Optional.empty();
+    }
 
-/** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
+    /** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
     default boolean arbitrates() {
         return true;
     }
@@ -52,6 +54,11 @@ default Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableExcepti
      * @throws BackendUnavailableException when the backend did not answer or cannot now
      */
     List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Whether {@link #read} gives one value, in which each entry and each container with presence is configured, even an empty one. */
+    default boolean readsExactly() {
+        return false;
+    }
 
     /** As {@link #read}, of the state that an adapter reports. */
     default List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
@@ -142,9 +149,11 @@ default Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableExcepti
     }
 
     /** As {@link #actions()}, which may then leave out all but one: a device has as many as its model. */
-default Optional<Set<Path>> actions(SchemaAction wanted) { return actions(); }
+    default Optional<Set<Path>> actions(SchemaAction wanted) {
+        return actions();
+    }
 
-/**
+    /**
      * Carries out one of its {@link #actions}, and gives the output as JSON. May be asked from any thread.
      *
      * @throws dev.trimtab.engine.failure.FailureException when the adapter refuses, fails or is away
@@ -170,13 +179,15 @@ default Optional<Set<Path>> actions(SchemaAction wanted) { return actions(); }
      */
     void follow(Path path, ReportListener follower);
 
-/**
- * Asks a backend that does not report by itself for its state at some paths. May be called from any thread, and waits for a few seconds
- * at most.
- *
- * @return whether the follower may have been told something
- */
-default boolean refresh(List<Path> paths) { return false; }
+    /**
+     * Asks a backend that does not report by itself for its state at some paths. May be called from any thread, and waits for a few seconds
+     * at most.
+     *
+     * @return whether the follower may have been told something
+     */
+    default boolean refresh(List<Path> paths) {
+        return false;
+    }
 
     @Override
     void close();

@@ -5,7 +5,7 @@ public final class BackendRefusedException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final boolean isRepeated;
-private boolean isPartial;
+    private boolean isPartial;
 
     public BackendRefusedException(String reason) {
         this(reason, false);
@@ -17,13 +17,18 @@ private boolean isPartial;
     }
 
     /** The backend may keep a part of the change, or all of it. */
-public static BackendRefusedException partial(String reason) {
-var exception = new BackendRefusedException(reason); exception.isPartial = true; return exception; }
+    public static BackendRefusedException partial(String reason) {
+        var exception = new BackendRefusedException(reason);
+        exception.isPartial = true;
+        return exception;
+    }
 
-/** Whether it was made by {@link #partial}. */
-public boolean isPartial() { return isPartial; }
+    /** Whether it was made by {@link #partial}. */
+    public boolean isPartial() {
+        return isPartial;
+    }
 
-/** Whether an adapter refuses only what it refused in the previous Set: its systems have all that is new since. */
+    /** Whether an adapter refuses only what it refused in the previous Set: its systems have all that is new since. */
     public boolean isRepeated() {
         return isRepeated;
     }

@@ -13,8 +13,8 @@ public interface ReportListener {
      */
     void told(List<Path> gone, List<Reading> news);
 
-/** Returns when readers see what was told. */
-default void flush() {}
+    /** Returns when readers see what was told. */
+    default void flush() {}
 
     /**
      * Nothing more comes. What was told may be wrong from now on.

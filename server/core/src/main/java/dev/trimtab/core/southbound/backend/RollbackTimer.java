@@ -1,6 +1,7 @@
 package dev.trimtab.core.southbound.backend;
 
 import java.time.Duration;
+
 /**
  * A device's own confirmed commit. The device undoes the change when the time is over or the session ends. No other change is made until it
  * is confirmed or cancelled. After a failure of any method, no commit waits any more.

@@ -32,6 +32,11 @@ public final class DeviceReads {
         return answer.isEmpty() ? read(aroundOrderedLists(node)) : answer;
     }
 
+    /** See {@link Backend#readsExactly}. */
+    boolean areExact() {
+        return backend.readsExactly();
+    }
+
     /** Whether the device has a node. */
     public boolean has(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {

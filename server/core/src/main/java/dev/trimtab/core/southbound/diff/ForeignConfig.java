@@ -15,10 +15,12 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +60,9 @@ final class ForeignConfig {
         try {
             List<Reading> readings = device.at(entry);
             readings.forEach(others::add);
+            if (device.areExact()) {
+                others.addNodes(entry.path(), PresentTree.of(model, readings, null));
+            }
         } catch (BackendRefusedException e) {
             return _ -> true;
         }
@@ -85,10 +90,31 @@ final class ForeignConfig {
         }
     }
 
-    private void addLeaf(Path path, SchemaNode schema, Value value) {
-        if (ours.stream()
+    /** An entry with nothing but its keys is configuration too, and so is an empty container with presence. */
+    private void addNodes(Path pattern, PresentTree present) {
+        for (Match node : PathResolver.expand(model, pattern, present.root())) {
+            Instance at = node.instance();
+            if (at.isEntry() || at.schema().presence()) {
+                if (isOurs(at.path())) {
+                    isSensible = true;
+                } else {
+                    theirs.add(at.path());
+                }
+            }
+            if (!at.schema().children().isEmpty() && !at.path().hasWildcard()) {
+                addNodes(at.path().child(PathElement.ANY), present);
+            }
+        }
+    }
+
+    private boolean isOurs(Path path) {
+        return ours.stream()
                 .anyMatch(snapshot ->
-                        !Nodes.at(snapshot, snapshot.canonical(path)).isEmpty())) {
+                        !Nodes.at(snapshot, snapshot.canonical(path)).isEmpty());
+    }
+
+    private void addLeaf(Path path, SchemaNode schema, Value value) {
+        if (isOurs(path)) {
             isSensible = true;
         } else if (schema.config() && !schema.isKey() && !isDefault(schema, value)) {
             theirs.add(path);

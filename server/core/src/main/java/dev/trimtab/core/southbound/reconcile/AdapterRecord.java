@@ -108,7 +108,8 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 ConnectionSettings.Messages.UNBOUNDED,
                 json.path("delete").asBoolean(),
                 null,
-                DeviceProfile.STANDARD, null);
+                DeviceProfile.STANDARD,
+                null);
         if (json.has("adapter")) {
             connection = ConnectionSettings.of(
                     JSON.convertValue(json.get("adapter"), Embedded.class).settings(),

@@ -1,6 +1,5 @@
 package dev.trimtab.core.southbound.reconcile;
 
-import dev.trimtab.core.southbound.backend.RollbackTimer;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.connections.Backoff;
@@ -10,6 +9,7 @@ import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Inspection;
+import dev.trimtab.core.southbound.backend.RollbackTimer;
 import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.reconcile.ChangePlanner.Plan;
 import dev.trimtab.core.southbound.state.Accounting;
@@ -58,11 +58,12 @@ public final class Reconciler implements Runnable {
     private static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
     private static final String OVERDUE = "the commit was not confirmed in time; the device waits for its undo";
-private static final String TIMED = "as a confirmed commit: the device undoes it if the deadline passes or the connection is lost first";
-private static final String UNTIMED = "without a confirmed commit on the device: only the server can undo it";
+    private static final String TIMED =
+            "as a confirmed commit: the device undoes it if the deadline passes or the connection is lost first";
+    private static final String UNTIMED = "without a confirmed commit on the device: only the server can undo it";
 
-private final Context context;
-private final BackendId id;
+    private final Context context;
+    private final BackendId id;
     private final ModelId model;
     private final Targets targets;
     private final boolean exclusive;
@@ -103,12 +104,12 @@ private final BackendId id;
     private @Nullable Boolean arbitrates;
 
     /** Null unless the device waits for a confirmation. */
-private @Nullable TimedCommit timed;
+    private @Nullable TimedCommit timed;
 
-/** Whether it is a NETCONF device without confirmed commits. */
-private boolean lacksTimer;
+    /** Whether it is a NETCONF device without confirmed commits. */
+    private boolean lacksTimer;
 
-private long session;
+    private long session;
     private int unanswered;
 
     /**
@@ -118,7 +119,7 @@ private long session;
     public Reconciler(
             Context context, Backend backend, Backlog backlog, long term, Runnable onApplied, Runnable compare) {
         this.context = context;
-this.id = context.id();
+        this.id = context.id();
         this.model = context.settings().model();
         this.targets = context.targets();
         this.results = context.results();
@@ -190,7 +191,10 @@ this.id = context.id();
         }
         if (present != session) {
             session = present;
-timed = null;
+            if (timed != null) {
+                timed.cancel(); // it may have gone out in the new session already
+                timed = null;
+            }
             applied = null;
             doubt = corrects ? doubt : "the backend has not been compared since it was connected";
             adapterResults.lostTrack();
@@ -208,8 +212,10 @@ timed = null;
     }
 
     private long reconcile(TargetSnapshot intended, Instant now) throws InterruptedException {
-        if (timed != null) { return follow(timed); }
-Backlog.Waiting waiting = backlog.waiting();
+        if (timed != null) {
+            return follow(timed);
+        }
+        Backlog.Waiting waiting = backlog.waiting();
         TargetSnapshot from = applied;
         if (from == null
                 || waiting.whole()
@@ -229,30 +235,52 @@ Backlog.Waiting waiting = backlog.waiting();
     }
 
     private long follow(TimedCommit commit) throws InterruptedException {
-timed = null;
-try {
- switch (commit.follow()) {
-  case WAITING -> timed = commit;
-  case KEPT -> confirmed(commit.sent().configuration(), commit.sent().steps(), commit.sent().plan());
-  case UNDONE -> { applied = null; report.pending(); backlog.signal(); }
- }
- return CONFIRMATION_POLL.toMillis();
-} catch (BackendUnavailableException e) { return unavailable(e); }
-}
+        timed = null;
+        try {
+            switch (commit.follow()) {
+                case WAITING -> timed = commit;
+                case KEPT ->
+                    confirmed(
+                            commit.sent().configuration(),
+                            commit.sent().steps(),
+                            commit.sent().plan());
+                case UNDONE -> {
+                    applied = null;
+                    report.pending();
+                    backlog.signal();
+                }
+            }
+            return CONFIRMATION_POLL.toMillis();
+        } catch (BackendUnavailableException e) {
+            return unavailable(e);
+        }
+    }
 
-/** The result is isolated, so the store still knows what the device had before. */
-private long sendTimed(TimedCommit commit) throws BackendRefusedException, BackendUnavailableException, InterruptedException {
-TargetSnapshot intended = commit.sent().configuration();
-if (!held.sending(intended)) { return 0; }
-observedSet(intended, commit.sent().plan().change(), commit.sent().steps(), commit);
-timed = commit;
-note(new TargetResult(id, intended.transaction(), intended.revision(), TargetResult.Status.APPLIED, clock.instant(), TIMED).isolated());
-if (!doubt.isEmpty()) { report.unverified(doubt); }
-report.applied(intended.revision(), lateSets.threaten(intended.revision()));
-return CONFIRMATION_POLL.toMillis();
-}
+    /** The result is isolated, so the store still knows what the device had before. */
+    private long sendTimed(TimedCommit commit)
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+        TargetSnapshot intended = commit.sent().configuration();
+        if (!held.sending(intended)) {
+            return 0;
+        }
+        observedSet(intended, commit.sent().plan().change(), commit.sent().steps(), commit);
+        timed = commit;
+        note(new TargetResult(
+                        id,
+                        intended.transaction(),
+                        intended.revision(),
+                        TargetResult.Status.APPLIED,
+                        clock.instant(),
+                        TIMED)
+                .isolated());
+        if (!doubt.isEmpty()) {
+            report.unverified(doubt);
+        }
+        report.applied(intended.revision(), lateSets.threaten(intended.revision()));
+        return CONFIRMATION_POLL.toMillis();
+    }
 
-/** @param followsSteps whether the steps that wait name everything in which the backend differs */
+    /** @param followsSteps whether the steps that wait name everything in which the backend differs */
     private long send(TargetSnapshot newest, Backlog.Waiting all, boolean followsSteps, Instant now)
             throws InterruptedException {
         report.pending();
@@ -272,13 +300,19 @@ return CONFIRMATION_POLL.toMillis();
                 return CONFIRMATION_POLL.toMillis();
             }
             RollbackTimer timer = backend.rollbackTimer().orElse(null);
-lacksTimer = timer == null && context.connection().netconf() != null;
-Instant deadline = timer == null ? null : TimedCommit.deadline(context, intended).orElse(null);
-if (deadline != null && !deadline.isAfter(now)) { report.problem(OVERDUE); return CONFIRMATION_POLL.toMillis(); }
-plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
-if (timer != null && deadline != null && !plan.change().isEmpty()) {
-return sendTimed(new TimedCommit(context, timer, new TimedCommit.Sent(intended, waiting.steps(), plan), deadline));
-}
+            lacksTimer = timer == null && context.connection().netconf() != null;
+            Instant deadline = timer == null
+                    ? null
+                    : TimedCommit.deadline(context, intended).orElse(null);
+            if (deadline != null && !deadline.isAfter(now)) {
+                report.problem(OVERDUE);
+                return CONFIRMATION_POLL.toMillis();
+            }
+            plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
+            if (timer != null && deadline != null && !plan.change().isEmpty()) {
+                return sendTimed(new TimedCommit(
+                        context, timer, new TimedCommit.Sent(intended, waiting.steps(), plan), deadline));
+            }
             if (!plan.change().isEmpty() || keepsPartOfRefused() || gate.isDeferring()) {
                 if (!maySend(intended, plan.change())) {
                     return 0;
@@ -325,7 +359,8 @@ return sendTimed(new TimedCommit(context, timer, new TimedCommit.Sent(intended, 
                 : planner.catchUp(applied == null ? held.snapshots() : List.of(applied), intended, hasFailed, now);
     }
 
-    private void observedSet(TargetSnapshot intended, BackendChange change, List<Backlog.Step> steps, @Nullable TimedCommit commit)
+    private void observedSet(
+            TargetSnapshot intended, BackendChange change, List<Backlog.Step> steps, @Nullable TimedCommit commit)
             throws BackendRefusedException, BackendUnavailableException {
         results.requireLeadership(); // without it there is no attempt to count
         ApplyObserver.Attempt attempt =
@@ -348,7 +383,11 @@ return sendTimed(new TimedCommit(context, timer, new TimedCommit.Sent(intended, 
         for (int i = 0; i < parts.size(); i++) {
             results.requireLeadership();
             try {
-                if (commit == null) { backend.set(parts.get(i)); } else { commit.begin(parts.get(i)); }
+                if (commit == null) {
+                    backend.set(parts.get(i));
+                } else {
+                    commit.begin(parts.get(i));
+                }
             } catch (BackendUnavailableException e) {
                 if (e.isUnanswered()) {
                     lateSets.add(intended);
@@ -357,8 +396,13 @@ return sendTimed(new TimedCommit(context, timer, new TimedCommit.Sent(intended, 
                 throw e;
             } catch (BackendRefusedException e) {
                 results.requireLeadership();
-                if (i > 0 || e.isPartial()) { held.keptPart(); applied = null; }
-if (i == 0) { throw e; }
+                if (i > 0 || e.isPartial()) {
+                    held.keptPart();
+                    applied = null;
+                }
+                if (i == 0) {
+                    throw e;
+                }
                 throw new BackendRefusedException(
                         "it took " + i + " of " + parts.size() + " parts and refused the next: " + e.getMessage());
             }
@@ -490,8 +534,9 @@ if (i == 0) { throw e; }
                 : "still on the device, which has or may have configuration of others in it: "
                         + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
         Revision revision = sent.revision();
-if (lacksTimer && context.marks().isUnconfirmed(id.target(), revision)) {
-remark += (remark.isEmpty() ? "" : "; ") + UNTIMED; }
+        if (lacksTimer && context.marks().isUnconfirmed(id.target(), revision)) {
+            remark += (remark.isEmpty() ? "" : "; ") + UNTIMED;
+        }
         Skipped skipped = Skipped.before(revision, backlog.carriedBy(revision));
         note(new TargetResult(id, sent.transaction(), revision, TargetResult.Status.APPLIED, clock.instant(), remark)
                 .skipping(skipped));

@@ -1,15 +1,16 @@
 package dev.trimtab.core.southbound.reconcile;
 
-import java.util.Optional;
+import dev.trimtab.core.southbound.backend.BackendChange;
+import dev.trimtab.core.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.southbound.backend.BackendUnavailableException;
+import dev.trimtab.core.southbound.backend.RollbackTimer;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
 import java.time.Duration;
-import dev.trimtab.core.target.TargetSnapshot;
-import java.util.List;
-import dev.trimtab.core.southbound.backend.BackendUnavailableException;
-import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import java.time.Instant;
-import dev.trimtab.core.southbound.backend.RollbackTimer;
-import dev.trimtab.core.southbound.backend.BackendChange;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A commit that waits for its confirmation, and that a device has with a timer of its own. Passes the decision on. Until then the device
  * counts as holding the configurations both before and after it. Not thread-safe. Source: ADR 109.
@@ -26,23 +27,38 @@ final class TimedCommit {
     /** What the reconciler records once the device keeps the change. */
     record Sent(TargetSnapshot configuration, List<Backlog.Step> steps, ChangePlanner.Plan plan) {}
 
-    enum Outcome { WAITING, KEPT, UNDONE }
+    enum Outcome {
+        WAITING,
+        KEPT,
+        UNDONE
+    }
 
     TimedCommit(Reconciler.Context context, RollbackTimer timer, Sent sent, Instant deadline) {
-        this.context = context; this.timer = timer; this.sent = sent; this.deadline = deadline;
+        this.context = context;
+        this.timer = timer;
+        this.sent = sent;
+        this.deadline = deadline;
     }
 
     /** When a configuration is undone; empty if it is confirmed, or needs no confirmation. In the past if it is undone already. */
     static Optional<Instant> deadline(Reconciler.Context context, TargetSnapshot configuration) {
         RevisionMarks marks = context.marks();
         return marks.deadline(configuration.target(), configuration.revision())
-                .or(() -> marks.isUnconfirmed(configuration.target(), configuration.revision()) ? Optional.of(Instant.EPOCH) : Optional.empty());
+                .or(() -> marks.isUnconfirmed(configuration.target(), configuration.revision())
+                        ? Optional.of(Instant.EPOCH)
+                        : Optional.empty());
     }
 
-    Sent sent() { return sent; }
+    Sent sent() {
+        return sent;
+    }
 
     void begin(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
         timer.set(change, timeLeft());
+    }
+
+    void cancel() {
+        timer.cancel();
     }
 
     /** Tells the device what has been decided since the last call. */

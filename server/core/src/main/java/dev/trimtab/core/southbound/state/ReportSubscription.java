@@ -57,7 +57,10 @@ final class ReportSubscription {
             follower.told(gone, news);
         }
 
-@Override public void flush() { follower.flush(); }
+        @Override
+        public void flush() {
+            follower.flush();
+        }
 
         @Override
         public void ended(boolean refused) {

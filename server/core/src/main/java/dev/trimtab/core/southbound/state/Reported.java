@@ -140,7 +140,8 @@ final class Reported implements ReportListener {
         }
     }
 
-    @Override public synchronized void flush() {
+    @Override
+    public synchronized void flush() {
         if (ended || draft == null) {
             return;
         }

@@ -1,0 +1,61 @@
+// From the address of a netconfd to its imported target.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { afterEach, before, it } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { findings } from './accessibility.mjs';
+import { home, Portal } from './server.mjs';
+
+const skip = !process.env.CI && !existsSync(`${home}.tools/bin/netconfd`) && 'test/tools/install.sh netconfd';
+let portal;
+
+before(async () => (portal = await Portal.start()), { timeout: 180_000 });
+afterEach(() => portal.leave());
+
+/** Gives its port. */
+async function startDevice(test) {
+  const free = createServer().listen(0, '127.0.0.1');
+  await once(free, 'listening');
+  const port = String(free.address().port);
+  await once(free.close(), 'close');
+  const folder = mkdtempSync(`${tmpdir()}/netconfd-`);
+  cpSync(`${home}test/fixtures/src/main/resources/yang/netconf`, folder, { recursive: true });
+  writeFileSync(`${folder}/startup.xml`, '<config xmlns="urn:ietf:params:xml:ns:netconf:base:1.0"><radio xmlns="urn:example:radio"><name>roof</name></radio></config>');
+  writeFileSync(`${folder}/sshd.log`, '');
+  const device = spawn(`${home}test/tools/netconfd.sh`, [folder, port, '--module=radio'], { stdio: 'ignore' });
+  test.after(() => {
+    device.kill();
+    rmSync(folder, { recursive: true, maxRetries: 5 });
+  });
+  while (!readFileSync(`${folder}/sshd.log`, 'utf8').includes('Server listening')) {
+    assert.equal(device.exitCode, null);
+    await setTimeout(50);
+  }
+  return port;
+}
+
+it('imports a NETCONF device with its own models, also after a wrong password', { skip }, async test => {
+  const port = await startDevice(test);
+  const page = await portal.signedIn('new-target');
+  await page.getByLabel('Name', { exact: true }).fill('mast');
+  await page.getByLabel('Driven by').selectOption('A NETCONF device');
+  await page.getByLabel('User', { exact: true }).fill('netconf');
+  await page.getByLabel('Password').fill('wrong');
+  await page.getByLabel('Address').fill('127.0.0.1');
+  await page.getByLabel('Port', { exact: true }).fill(port);
+  await page.getByRole('button', { name: 'Connect', exact: true }).click();
+  await page.getByText('SHA256:').waitFor();
+  assert.deepEqual(await findings(page, width => portal.picture(page, `netconf device ${width}`)), []);
+  await page.getByRole('button', { name: 'Accept the key and import' }).click();
+  await page.getByText('refuses the login').waitFor();
+  await page.getByLabel('Password').fill('secret');
+  await page.getByRole('button', { name: 'Accept the key and import' }).click();
+  await page.getByRole('link', { name: 'Open mast' }).click();
+  await page.getByText('roof').first().waitFor();
+
+  for (const path of ['/api/v1/targets/mast', '/api/v1/models/mast/1.0.0', '/system/v1.0.x/system/system/credentials/credential/mast']) await portal.request('DELETE', path);
+});
