@@ -29,7 +29,9 @@ device.timeout = 300
 # By default a request waits for up to 100 ms before it is sent, which would flatter the bench.
 session.TICK = 0.0005
 for line in sys.stdin:
-    operations = [to_ele(f'<rpc xmlns="urn:ietf:params:xml:ns:netconf:base:1.0">{one}</rpc>')[0] for one in json.loads(line)]
+    operations = [
+        to_ele(f'<rpc xmlns="urn:ietf:params:xml:ns:netconf:base:1.0">{one}</rpc>')[0] for one in json.loads(line)
+    ]
     begun = time.perf_counter_ns()
     replies = [device.dispatch(one).xml for one in operations]
     print(json.dumps({"nanos": time.perf_counter_ns() - begun, "replies": replies}), flush=True)

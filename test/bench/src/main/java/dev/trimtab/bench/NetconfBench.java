@@ -40,7 +40,10 @@ import java.util.stream.IntStream;
 /** The server's NETCONF client beside ncclient, in turns at the same netconfd. Neither figure has a commit of the server in it. */
 record NetconfBench(Path folder) {
     private static final int CHANGES = 500;
-    private static final int CHANGES_MIN = 6;
+
+    /** Among 10,000 entries, netconfd takes many seconds for a commit. */
+    private static final int CHANGES_MIN = 3;
+
     private static final int CONNECTIONS = 40;
     private static final Duration TIME = Duration.ofSeconds(15);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
