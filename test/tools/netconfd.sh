@@ -18,6 +18,7 @@ for key in host-key ssh-privatekey; do
     [ -e "$folder/$key" ] || "$root/usr/bin/ssh-keygen" -q -t ed25519 -N '' -C '' -f "$folder/$key"
 done
 [ -e "$folder/startup.xml" ] || echo '<config xmlns="urn:ietf:params:xml:ns:netconf:base:1.0"/>' > "$folder/startup.xml"
+# shellcheck disable=SC2016 # the password's hash
 echo 'netconf:$6$trimtab$txKJ5wvbnlZaV1QiZVQAxeSzP4qEHuQpnM15NGa6dfKGShRwraUQ6M4GDFpA/VqgTwXr9twB7wxqnqWEBeIK9/:1000:1000::/run/device:/bin/sh' > "$folder/passwd"
 cat > "$folder/sshd_config" << CONFIG
 ListenAddress 127.0.0.1:$port

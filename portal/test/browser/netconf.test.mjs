@@ -24,7 +24,10 @@ async function startDevice(test) {
   await once(free.close(), 'close');
   const folder = mkdtempSync(`${tmpdir()}/netconfd-`);
   cpSync(`${home}test/fixtures/src/main/resources/yang/netconf`, folder, { recursive: true });
-  writeFileSync(`${folder}/startup.xml`, '<config xmlns="urn:ietf:params:xml:ns:netconf:base:1.0"><radio xmlns="urn:example:radio"><name>roof</name></radio></config>');
+  writeFileSync(
+    `${folder}/startup.xml`,
+    '<config xmlns="urn:ietf:params:xml:ns:netconf:base:1.0"><radio xmlns="urn:example:radio"><name>roof</name></radio></config>',
+  );
   writeFileSync(`${folder}/sshd.log`, '');
   const device = spawn(`${home}test/tools/netconfd.sh`, [folder, port, '--module=radio'], { stdio: 'ignore' });
   test.after(() => {
@@ -57,5 +60,6 @@ it('imports a NETCONF device with its own models, also after a wrong password', 
   await page.getByRole('link', { name: 'Open mast' }).click();
   await page.getByText('roof').first().waitFor();
 
-  for (const path of ['/api/v1/targets/mast', '/api/v1/models/mast/1.0.0', '/system/v1.0.x/system/system/credentials/credential/mast']) await portal.request('DELETE', path);
+  for (const path of ['/api/v1/targets/mast', '/api/v1/models/mast/1.0.0', '/system/v1.0.x/system/system/credentials/credential/mast'])
+    await portal.request('DELETE', path);
 });

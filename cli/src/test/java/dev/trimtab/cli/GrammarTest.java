@@ -37,6 +37,7 @@ class GrammarTest {
     private static final Set<String> NOT_COMPLETED = Set.of(
             "--branch",
             "--depth",
+            "--fingerprint",
             "--jar",
             "--limit",
             "--output",

@@ -32,7 +32,6 @@ public final class NamedArguments {
             of("alarms unshelve ALARM", Names.SHELVED_ALARMS),
             of("approvals REQUEST", Names.APPROVALS),
             of("credentials NAME", Names.CREDENTIALS),
-            of("credentials set --fingerprint"),
             of("git NAME", Names.REPOSITORIES),
             of("import --model", Names.MODEL_IDS),
             of("loops ID", Names.REQUESTS),

@@ -114,6 +114,8 @@ class NetconfTest {
         await().untilAsserted(() -> assertThat(
                         send("GET", root + "/toaster", "").path("toasterStatus").asText())
                 .isEqualTo("up"));
+        String counter = "/netconf-state/statistics/in-rpcs";
+        await().ignoreExceptions().until(() -> !clients.get(name, counter).equals(clients.get(name, counter)));
         send("POST", root + "/make-toast", json("{'toasterDoneness':10}"));
         await().untilAsserted(() -> assertThat(
                         send("GET", root + "/toaster", "").path("toasterStatus").asText())
