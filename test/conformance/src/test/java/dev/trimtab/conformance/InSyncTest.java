@@ -107,8 +107,14 @@ class InSyncTest {
         }
     }
 
+    @Test
+    void netconfd() throws Exception {
+        netconfd("correct", false, "candidate");
+    }
+
     @ParameterizedTest
-    @CsvSource({"correct, false, candidate", "report, false, running", "report, true, candidate"})
+    @Tag("thorough")
+    @CsvSource({"report, false, running", "report, true, candidate"})
     void netconfd(String drift, boolean exclusive, String datastore) throws Exception {
         Program.installed("netconfd");
         String name = "netconfd-" + drift + "-" + exclusive;
