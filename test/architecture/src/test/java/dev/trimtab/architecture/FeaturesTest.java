@@ -27,6 +27,7 @@ class FeaturesTest {
             "server/store",
             "server/api",
             "server/southbound",
+            "server/netconf",
             "server/plugins",
             "workflow",
             "api-gen");
@@ -53,6 +54,7 @@ class FeaturesTest {
                     "dev.trimtab.store..",
                     "dev.trimtab.api..",
                     "dev.trimtab.southbound..",
+                    "dev.trimtab.netconf..",
                     "dev.trimtab.plugins..",
                     "dev.trimtab.workflow..")
             .should()

@@ -7,6 +7,7 @@ import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -91,4 +92,9 @@ public interface Backends {
      * @param status empty while the backend has not answered
      */
     record Standing(String backend, Optional<TargetResult.Status> status, boolean isConnected) {}
+
+    /** Asks the backends that do not report by themselves for their state; false if there are none. */
+    default boolean refresh(TargetId target, List<Path> paths) {
+        return false;
+    }
 }

@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** GET and HEAD of the resources of models. */
 public final class ModelReads {
@@ -62,8 +63,7 @@ public final class ModelReads {
     public void get(Context ctx, Principal principal) {
         Query query = urls.query(ctx, Configurations.OF_ONE, PARAMETERS, ListPages.PARAMETERS);
         Media media = Media.accepted(ctx);
-        ModelRequest request = ModelRequest.of(
-                ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
+        ModelRequest request = request(ctx, query, principal);
         Content content = content(query);
         boolean defaults = query.truth("defaults", true);
         int depth = (int) query.number("depth", 0, DEPTH_MAX, 0);
@@ -100,6 +100,13 @@ public final class ModelReads {
             ctx.contentType(media.type());
             write(match, visible, options, ctx);
         }
+    }
+
+    private ModelRequest request(Context ctx, Query query, Principal principal) {
+        Supplier<ModelRequest> read = () -> ModelRequest.of(
+                ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
+        ModelRequest request = read.get();
+        return configurations.refresh(request.visible(), request.path(), content(query)) ? read.get() : request;
     }
 
     private static VisibleTarget fields(Query query, ModelRequest request) {

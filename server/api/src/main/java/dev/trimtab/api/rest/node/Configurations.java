@@ -10,6 +10,8 @@ import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Optional;
@@ -85,5 +87,10 @@ public final class Configurations {
     /** A target's present configuration, which changes are made to. */
     public VisibleTarget present(Principal principal, TargetId target) {
         return reads.read(principal, Action.READ, target);
+    }
+
+    /** See {@link ReadService#refresh}. */
+    public boolean refresh(VisibleTarget visible, Path path, Content content) {
+        return reads.refresh(visible, List.of(path), content);
     }
 }

@@ -58,6 +58,11 @@ final class ReportSubscription {
         }
 
         @Override
+        public void flush() {
+            follower.flush();
+        }
+
+        @Override
         public void ended(boolean refused) {
             follower.ended(refused);
             if (!refused) {

@@ -1,0 +1,18 @@
+package dev.trimtab.netconf.data;
+
+/**
+ * How edits are written for a device.
+ *
+ * @param usesRemove whether it has the operation {@code remove}
+ */
+public record EditStyle(boolean usesRemove, Move move) {
+    /** How an entry gets to the end of its ordered list. */
+    public enum Move {
+        /** A first edit deletes it, and a second adds it. Atomic only in a candidate. */
+        TWO_EDITS,
+        /** With the attribute {@code insert}. */
+        INSERT,
+        /** One edit deletes and adds it. */
+        ONE_EDIT
+    }
+}
