@@ -30,6 +30,11 @@ public final class DriftCommand implements Callable<Integer> {
     @ArgGroup
     private final Way way = new Way();
 
+    @Option(
+            names = "--request-approval",
+            description = "if --adopt needs a second person, asks for that approval; see 'approvals'")
+    private boolean requestsApproval;
+
     @Mixin
     private final ServerOptions server;
 
@@ -59,8 +64,9 @@ public final class DriftCommand implements Callable<Integer> {
                         api.send(new ApiRequest("POST", url + "/correct")).body();
                 output.print(answer, () -> List.of("the backend of " + target + " gets the configuration again"));
             } else if (way.adopt) {
-                JsonNode answer =
-                        api.send(new ApiRequest("POST", url + "/adopt")).body();
+                var request = new ApiRequest("POST", url + "/adopt");
+                JsonNode answer = api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
+                        .body();
                 output.print(answer, () -> ChangeText.committed(answer));
             } else {
                 JsonNode drift = api.send(ApiRequest.get(url)).body();
@@ -74,7 +80,7 @@ public final class DriftCommand implements Callable<Integer> {
     private List<String> lines(JsonNode drift) {
         if (!drift.path("known").asBoolean()) {
             return List.of(
-                    "not known now: the backend is being changed, cannot be reached or does not tell what it has; see 'targets "
+                    "not known now: the backend is being changed, has refused a change, cannot be reached or does not tell what it has; see 'targets "
                             + Plain.safe(target) + "'");
         }
         String when = "compared at " + Plain.time(drift.path("checked"));

@@ -139,6 +139,13 @@ final class Datastores {
                             : "it has no candidate"));
         }
         var plan = new EditPlan(codec, change);
+        if (session.isNetconfd()) {
+            plan.refuseKeys(
+                    key -> !key.equals(key.strip()),
+                    "netconfd strips blanks from a key, and would change another entry");
+            plan.refuseKeys(
+                    key -> key.contains("'") && key.contains("\""), "a key with both kinds of quotes crashes netconfd");
+        }
         if (isWritable && profile.locks()) {
             locks.take(RUNNING);
         }
@@ -158,7 +165,7 @@ final class Datastores {
         return edits;
     }
 
-    /** netconfd ignores {@code insert} on an entry that it has. */
+    /** netconfd ignores {@code insert} on an entry that it has, and creates a leaf that it is told to remove from a missing container. */
     private List<String> edits(XmlData codec, EditPlan plan) throws IOException, RpcException {
         EditStyle.Move inRunning =
                 profile.usesInsert() && !session.isNetconfd() ? EditStyle.Move.INSERT : EditStyle.Move.ONE_EDIT;
@@ -167,6 +174,7 @@ final class Datastores {
                 filter == null ? null : session.getConfig(RUNNING, filter.xml(codec)),
                 new EditStyle(
                         profile.usesRemove() && session.isBase11(),
+                        !session.isNetconfd(),
                         usesCandidate ? EditStyle.Move.TWO_EDITS : inRunning));
     }
 
@@ -228,18 +236,20 @@ final class Datastores {
         }
     }
 
-    /** NETCONF 1.0 can cancel only by ending the session. */
-    void cancel() {
+    /** NETCONF 1.0 can cancel only by ending the session, which gets no answer. */
+    boolean cancel() {
         turn.lock();
         try {
             expiry = null;
             if (session.isBase11() && session.has("confirmed-commit:1.1")) {
                 session.run("<cancel-commit/>");
-            } else {
-                session.end("the session was ended to cancel a confirmed commit");
+                return true;
             }
+            session.end("the session was ended to cancel a confirmed commit");
+            return false;
         } catch (IOException | RpcException e) {
             session.end("the device did not cancel its confirmed commit: " + e.getMessage());
+            return false;
         } finally {
             endTurn();
         }

@@ -102,8 +102,8 @@ final class NetconfBackend implements Backend {
         }
 
         @Override
-        public void cancel() {
-            datastores.cancel();
+        public boolean cancel() {
+            return datastores.cancel();
         }
     }
 

@@ -30,6 +30,8 @@ class EditsTest {
             new ModelDescription(new ModelId("m", "1.0.0"), "", List.of(new YangSource("m.yang", """
             module m {
               yang-version 1.1; namespace urn:m; prefix own;
+              import ietf-inet-types { prefix inet; }
+              list address { key ip; leaf ip { type inet:ipv6-address; } leaf length { type uint8; } }
               identity kind; identity red { base kind; }
               leaf name { type string; }
               leaf link { type instance-identifier; }
@@ -55,7 +57,16 @@ class EditsTest {
     }
 
     private static List<String> edits(BackendChange change, String present) throws IOException {
-        return new EditPlan(CODEC, change).edits(data(present), new EditStyle(true, EditStyle.Move.TWO_EDITS));
+        return new EditPlan(CODEC, change).edits(data(present), new EditStyle(true, true, EditStyle.Move.TWO_EDITS));
+    }
+
+    @Test
+    void keyKeepsTheSpellingOfTheDevice() throws IOException {
+        BackendChange change = update("/address[ip=2001:db8::1]/length", "48");
+        String entry = "<address xmlns=\"urn:m\"><ip>2001:DB8:0::1</ip><length>%d</length></address>";
+
+        assertThat(new EditPlan(CODEC, change).filter()).isPresent();
+        assertThat(edits(change, entry.formatted(64))).containsExactly(entry.formatted(48));
     }
 
     @Test

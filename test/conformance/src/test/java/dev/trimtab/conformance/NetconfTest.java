@@ -234,12 +234,57 @@ class NetconfTest {
         await().ignoreExceptions().untilAsserted(() -> other.run(Ncclient.LOCK));
     }
 
+    @ParameterizedTest
+    @CsvSource({"standard", "netconf-1.0"})
+    void cancelledCommitGivesBackWhatOthersHadThere(String profile) throws Exception {
+        start();
+        connect(",'profile':'" + profile + "'");
+        other.run(Ncclient.edit("candidate", "<name>theirs</name><cell><id>bare</id></cell>"), "<commit/>");
+
+        send("POST", pending("{'name':'ours','power':1,'cell':[{'id':'bare','label':'ours'}]}") + "/cancel", "");
+
+        awaitInSync();
+        assertThat(other.read("running", "//radio//*[not(*)]")).containsExactly("theirs", "bare");
+    }
+
+    @Test
+    void deleteOnAWipedDeviceCreatesNothing() throws Exception {
+        start();
+        connect(",'drift':'report'");
+        apply("PUT", radio, "{'power':7,'barred':[null]}");
+        other.run(
+                "<edit-config><target><candidate/></target><config><radio xmlns='urn:example:radio'"
+                        + " xmlns:nc='urn:ietf:params:xml:ns:netconf:base:1.0' nc:operation='delete'/></config></edit-config>",
+                "<commit/>");
+
+        apply("PUT", radio, "{'name':'new'}");
+
+        assertThat(other.read("running", "//radio/*")).containsExactly("new");
+    }
+
+    @Test
+    void keyThatTheDeviceWouldStripIsRefusedAndDriftClaimsNothing() throws Exception {
+        start();
+        connect("");
+        apply("PUT", radio, "{'cell':[{'id':'a'}]}");
+
+        send("PATCH", radio, json("{'cell':[{'id':' a','label':'wrong'}]}"));
+
+        awaitState("refused", "blank");
+        assertThat(other.read("running", "//cell/*")).containsExactly("a");
+        assertThat(send("GET", "/api/v1/targets/" + name + "/drift", "")
+                        .path("known")
+                        .asBoolean())
+                .isFalse();
+    }
+
     @Test
     void deviceThatIsCutOffUndoesTheChangeByItsOwnTimer() throws Exception {
         start("--log-level=debug2");
         connect(",'request-timeout':3600");
         apply("PUT", radio, "{'power':1}");
-        String commit = pending("{'power':2}");
+        other.run(Ncclient.edit("candidate", "<name>theirs</name>"), "<commit/>");
+        String commit = pending("{'power':2,'name':'ours'}");
 
         send("POST", commit + "/extend?confirm-within=4", "");
         await().pollInterval(Duration.ofMillis(200))
@@ -253,7 +298,7 @@ class NetconfTest {
                         () -> assertThat(other.read("running", "//power")).containsExactly("1"));
         relay.unblock();
         awaitInSync();
-        assertThat(other.read("running", "//power")).containsExactly("1");
+        assertThat(other.read("running", "//radio/*")).containsExactly("theirs", "1");
     }
 
     @Test

@@ -30,6 +30,8 @@ class SdCoreBackendTest {
     private static final TargetId OTHER = new TargetId("other");
     private static final Duration SOON = Duration.ofMillis(20);
     private static final SdCoreSettings SETTINGS =
+            new SdCoreSettings(Duration.ofSeconds(30), 2, SOON, SOON, SOON, Duration.ofMinutes(5));
+    private static final SdCoreSettings IMPATIENT =
             new SdCoreSettings(Duration.ofSeconds(1), 2, SOON, SOON, SOON, Duration.ofMinutes(5));
 
     private final SimulatedSdCore core = SimulatedSdCore.start();
@@ -164,7 +166,8 @@ class SdCoreBackendTest {
 
     @Test
     void aCoreThatDidNotAnswerGetsOneAttemptTheNextTime() throws Exception {
-        apply();
+        reopen(IMPATIENT, Map.of());
+        await().ignoreExceptions().untilAsserted(this::apply);
         int before = core.reads() + core.writes();
         at("/onf-site:site/0/ip-domain/0").put("dnn", "pictures");
         core.delay(Duration.ofSeconds(2));
@@ -178,7 +181,8 @@ class SdCoreBackendTest {
     }
 
     @Test
-    void aCoreThatIsTooSlowIsUnavailable() {
+    void aCoreThatIsTooSlowIsUnavailable() throws Exception {
+        reopen(IMPATIENT, Map.of());
         core.delay(Duration.ofSeconds(2));
 
         assertThatExceptionOfType(BackendUnavailableException.class)

@@ -59,7 +59,7 @@ class RemovedTargetTest {
                             case "modules" -> {
                                 return List.of();
                             }
-                            case "inspection" -> {
+                            case "inspection", "rollbackTimer" -> {
                                 return Optional.empty();
                             }
                             case "set" -> sent.add(arguments[0]);

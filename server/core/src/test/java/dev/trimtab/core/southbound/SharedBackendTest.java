@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backends, such as switches, that others configure too: only what this server has set there is changed and deleted. */
 class SharedBackendTest {
@@ -60,6 +62,14 @@ class SharedBackendTest {
               container vpn {
                 presence "there is one";
                 leaf key { type string; }
+              }
+              list link {
+                key id;
+                leaf id { type string; }
+                leaf type { type string; mandatory true; }
+                leaf mtu { type uint16; }
+                list peer { key id; leaf id { type string; } }
+                container trace { presence "it is traced"; }
               }
               %s
             }
@@ -150,6 +160,17 @@ class SharedBackendTest {
 
         assertThat(backend().told()).last().isEqualTo("-/ports/port[name=p1]/config/mtu");
         assertThat(backend().configuration()).doesNotContain("9000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"peer[id=theirs]", "trace"})
+    void entryWithAnEmptyNodeOfOthersStaysWithWhatIsMandatory(String theirs) throws InterruptedException {
+        applied(update("/link[id=1]", "{\"type\":\"fiber\",\"mtu\":9000}"));
+        backend().configure("/link[id=1]/" + theirs, "{}");
+
+        applied(delete("/link[id=1]"));
+
+        assertThat(backend().told()).last().isEqualTo("-/link[id=1]/mtu");
     }
 
     @Test

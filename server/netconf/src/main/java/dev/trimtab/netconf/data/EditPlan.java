@@ -12,6 +12,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.netconf.xml.XmlElement;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,25 @@ public final class EditPlan {
                 .toList();
     }
 
-    /** What has to be read first; empty if the change only sets leaves. */
+    /** Refuses the change if it writes an entry with such a key. */
+    public void refuseKeys(Predicate<String> isHarmful, String reason) {
+        writtenKeys().filter(key -> isHarmful.test(key.value())).findAny().ifPresent(key -> {
+            throw new UnwritableException(key.schema().path(), reason);
+        });
+    }
+
+    private Stream<DataNode> writtenKeys() {
+        return Stream.concat(replacements.stream(), updates.stream()).flatMap(write -> keysBelow(write.tree()));
+    }
+
+    private static Stream<DataNode> keysBelow(DataNode node) {
+        return node.schema().isKey() ? Stream.of(node) : node.children().flatMap(EditPlan::keysBelow);
+    }
+
+    /** What has to be read first; empty if the change only sets leaves, below keys that the device cannot spell in another way. */
     public Optional<SubtreeFilter> filter() {
         if (deletes.isEmpty()
+                && writtenKeys().noneMatch(key -> key.schema().type().hasCanonicalForm())
                 && Stream.concat(replacements.stream(), updates.stream())
                         .allMatch(write -> codec.root()
                                         .descendant(write.path())
@@ -80,7 +97,7 @@ public final class EditPlan {
             }
         }
         updates.forEach(write -> after.merge(write.tree()));
-        if (style.usesRemove()) {
+        if (style.usesRemove() && style.removesHidden()) {
             deletes.forEach(path -> assumePresent(before, after, path));
         }
         return new EditWriter(codec, style).between(before, after);

@@ -4,8 +4,9 @@ package dev.trimtab.netconf.data;
  * How edits are written for a device.
  *
  * @param usesRemove whether it has the operation {@code remove}
+ * @param removesHidden whether a node is removed although a read does not show it
  */
-public record EditStyle(boolean usesRemove, Move move) {
+public record EditStyle(boolean usesRemove, boolean removesHidden, Move move) {
     /** How an entry gets to the end of its ordered list. */
     public enum Move {
         /** A first edit deletes it, and a second adds it. Atomic only in a candidate. */

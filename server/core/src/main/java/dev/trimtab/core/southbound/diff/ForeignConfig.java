@@ -60,9 +60,7 @@ final class ForeignConfig {
         try {
             List<Reading> readings = device.at(entry);
             readings.forEach(others::add);
-            if (device.areExact()) {
-                others.addNodes(entry.path(), PresentTree.of(model, readings, null));
-            }
+            others.addNodes(entry.path(), PresentTree.of(model, readings, null), device.areExact());
         } catch (BackendRefusedException e) {
             return _ -> true;
         }
@@ -91,20 +89,25 @@ final class ForeignConfig {
     }
 
     /** An entry with nothing but its keys is configuration too, and so is an empty container with presence. */
-    private void addNodes(Path pattern, PresentTree present) {
+    private void addNodes(Path pattern, PresentTree present, boolean isExact) {
         for (Match node : PathResolver.expand(model, pattern, present.root())) {
             Instance at = node.instance();
             if (at.isEntry() || at.schema().presence()) {
                 if (isOurs(at.path())) {
-                    isSensible = true;
-                } else {
+                    isSensible |= isExact;
+                } else if (at.schema().config() && (isExact || !mayBeState(at.schema()))) {
                     theirs.add(at.path());
                 }
             }
             if (!at.schema().children().isEmpty() && !at.path().hasWildcard()) {
-                addNodes(at.path().child(PathElement.ANY), present);
+                addNodes(at.path().child(PathElement.ANY), present, isExact);
             }
         }
+    }
+
+    /** In OpenConfig's lists an entry without {@code config} is only state. Its key shows all the same. */
+    private static boolean mayBeState(SchemaNode list) {
+        return list.child("config") != null || list.child("state") != null;
     }
 
     private boolean isOurs(Path path) {

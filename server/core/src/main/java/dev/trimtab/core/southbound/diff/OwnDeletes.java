@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The deletes that take out of a backend what this server has set there, and nothing that others have.
  *
- * <p>A list entry goes as a whole if nobody else has configured anything in it. Otherwise only what is ours goes.
+ * <p>A list entry goes as a whole if nobody else has configured anything in it. Otherwise only what is ours goes, but for the
+ * mandatory leaves: a device would refuse the entry without them.
  */
 public final class OwnDeletes {
     private final DeviceReads device;
@@ -84,7 +85,10 @@ public final class OwnDeletes {
             case ROOT, CONTAINER, LIST -> false;
         };
         if (isLeaf) {
-            if (!at.schema().isKey() && !repeatsKey(node)) {
+            boolean isNeeded = others != null
+                    && at.schema().mandatory()
+                    && at.schema().choices().isEmpty();
+            if (!isNeeded && !at.schema().isKey() && !repeatsKey(node)) {
                 paths.add(path);
             }
             return;

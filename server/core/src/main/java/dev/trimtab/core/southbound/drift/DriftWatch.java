@@ -99,7 +99,9 @@ public final class DriftWatch implements Controller {
         for (long left = PATIENCE.toMillis(); left > 0 && looks <= before && !ended; left = millisUntil(end)) {
             wait(left);
         }
-        return known && looks > before ? Optional.ofNullable(found) : Optional.empty();
+        // The comparison is with what the backend accepted last. After a refusal, "no difference" would be untrue.
+        return Optional.ofNullable(known && looks > before ? found : null)
+                .filter(drift -> !drift.edits().isEmpty() || !context.report().hasRefused());
     }
 
     private static long millisUntil(long end) {

@@ -308,6 +308,9 @@ public final class Reconciler implements Runnable {
                 report.problem(OVERDUE);
                 return CONFIRMATION_POLL.toMillis();
             }
+            if (timer != null) {
+                TimedCommit.findRollbacks(context, backend, intended);
+            }
             plan = followsSteps ? following(intended, waiting) : catchingUp(intended, waiting, now);
             if (timer != null && deadline != null && !plan.change().isEmpty()) {
                 return sendTimed(new TimedCommit(
@@ -390,7 +393,9 @@ public final class Reconciler implements Runnable {
                 }
             } catch (BackendUnavailableException e) {
                 if (e.isUnanswered()) {
-                    lateSets.add(intended);
+                    if (commit == null) { // a late confirmed commit ends with its session
+                        lateSets.add(intended);
+                    }
                     doubt = UNANSWERED;
                 }
                 throw e;

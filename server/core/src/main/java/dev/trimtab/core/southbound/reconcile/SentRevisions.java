@@ -54,6 +54,13 @@ public final class SentRevisions {
         return Optional.ofNullable(confirmed).map(snapshots::get);
     }
 
+    /** What was sent and not confirmed. */
+    synchronized List<TargetSnapshot> unconfirmed() {
+        return snapshots.values().stream()
+                .filter(one -> !one.revision().equals(confirmed))
+                .toList();
+    }
+
     /** What to send when {@code intended} is wanted: that, or what was sent last when too much is not answered. */
     synchronized TargetSnapshot next(TargetSnapshot intended) {
         return snapshots.size() > SNAPSHOTS_MAX ? snapshots.lastEntry().getValue() : intended;
@@ -115,6 +122,13 @@ public final class SentRevisions {
         if (!ended && fresh != null) {
             snapshots.remove(fresh);
             fresh = null;
+            store.hold(backend, snapshots.keySet());
+        }
+    }
+
+    /** The device has rolled a confirmed commit back. What it has at those places now may be somebody else's. */
+    synchronized void rolledBack(Revision revision) {
+        if (!ended && !revision.equals(confirmed) && snapshots.remove(revision) != null) {
             store.hold(backend, snapshots.keySet());
         }
     }

@@ -1,11 +1,19 @@
 package dev.trimtab.core.southbound.reconcile;
 
+import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.RollbackTimer;
+import dev.trimtab.core.southbound.diff.Difference;
+import dev.trimtab.core.southbound.diff.PresentTree;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +57,35 @@ final class TimedCommit {
                         : Optional.empty());
     }
 
+    /** Asks the device whether it has rolled back the commits that were undone while it was away. */
+    static void findRollbacks(Reconciler.Context context, Backend backend, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        for (TargetSnapshot sent : context.held().unconfirmed()) {
+            if (sent.revision().compareTo(intended.revision()) < 0
+                    && sent.model().equals(intended.model())
+                    && context.marks().isUnconfirmed(sent.target(), sent.revision())
+                    && lacksPartOf(sent, Difference.paths(sent, intended), backend)) {
+                context.held().rolledBack(sent.revision());
+            }
+        }
+    }
+
+    private static boolean lacksPartOf(TargetSnapshot sent, List<Path> places, Backend backend)
+            throws BackendRefusedException, BackendUnavailableException {
+        for (Path place : places) {
+            Instance at = PathResolver.logged(sent.model(), place);
+            PresentTree present = PresentTree.of(sent.model(), backend.read(place), sent.root());
+            List<Edit> edits = TreeEdits.edits(
+                    at,
+                    present.tree().readNode(at.id()).orElse(null),
+                    sent.read(at.id()).orElse(null));
+            if (edits.stream().anyMatch(Edit.Put.class::isInstance)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     Sent sent() {
         return sent;
     }
@@ -69,7 +106,9 @@ final class TimedCommit {
             return Outcome.KEPT;
         }
         if (!now.isAfter(context.clock().instant())) {
-            timer.cancel();
+            if (timer.cancel()) {
+                context.held().rolledBack(sent.configuration().revision());
+            }
             return Outcome.UNDONE;
         }
         if (!now.equals(deadline)) {

@@ -182,6 +182,10 @@ public final class StateReport {
         put(sync("refused"), error(reason), contact());
     }
 
+    public synchronized boolean hasRefused() {
+        return sync.equals("refused");
+    }
+
     /** The backend is still at work on a change. */
     public synchronized void unfinished(String howFar) {
         put(sync("pending"), error(howFar), contact());

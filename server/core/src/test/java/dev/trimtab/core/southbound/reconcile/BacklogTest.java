@@ -32,6 +32,7 @@ class BacklogTest {
     void makeChanges() throws InterruptedException {
         server.commit(TestServer.update(
                 TargetId.SYSTEM, "/system/targets/target[name=t]", "{\"model\":\"m\",\"version\":\"1.0.0\"}"));
+        server.targets().feed().retain();
         long before = server.targets().feed().last();
         for (int i = 0; i < CHANGES; i++) {
             server.commit(TestServer.update(TARGET, "/v", Integer.toString(i)));
