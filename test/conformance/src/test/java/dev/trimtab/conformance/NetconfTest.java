@@ -307,14 +307,22 @@ class NetconfTest {
         connect(",'drift':'report'");
         apply("PUT", radio, "{'cell':[{'id':'1'}]}");
         String commit = pending("{'cell':[{'id':'2'}]}");
+        String transaction = "/api/v1/transactions/"
+                + send("GET", "/api/v1/pending-commits", "").findValue("transaction");
 
         server.kill();
         await().untilAsserted(
                         () -> assertThat(other.read("running", "//cell/id")).containsExactly("1"));
+        await().ignoreExceptions().untilAsserted(() -> other.run(Ncclient.LOCK));
         clients.close();
         server = AcmeServer.startEmpty(folder.resolve("server"));
         clients = new Clients(server);
         send("POST", commit + "/confirm", "");
+        await().untilAsserted(() -> assertThat(send("GET", transaction, "").findValuesAsText("status"))
+                .containsOnly("not-verified"));
+        other.run(Ncclient.LOCK.replace("lock>", "unlock>"));
+        await().untilAsserted(() -> assertThat(send("GET", transaction, "").findValuesAsText("status"))
+                .containsOnly("applied"));
 
         awaitInSync();
         assertThat(other.read("running", "//cell/id")).containsExactly("2");

@@ -166,7 +166,7 @@ class SdCoreBackendTest {
 
     @Test
     void aCoreThatDidNotAnswerGetsOneAttemptTheNextTime() throws Exception {
-        reopen(IMPATIENT, Map.of());
+        beImpatient();
         await().ignoreExceptions().untilAsserted(this::apply);
         int before = core.reads() + core.writes();
         at("/onf-site:site/0/ip-domain/0").put("dnn", "pictures");
@@ -182,7 +182,7 @@ class SdCoreBackendTest {
 
     @Test
     void aCoreThatIsTooSlowIsUnavailable() throws Exception {
-        reopen(IMPATIENT, Map.of());
+        beImpatient();
         core.delay(Duration.ofSeconds(2));
 
         assertThatExceptionOfType(BackendUnavailableException.class)
@@ -288,6 +288,11 @@ class SdCoreBackendTest {
     private void forgetEverything() throws IOException {
         backend.close();
         backend = SdCoreAdapter.backend(SETTINGS, folder.resolve("another"), CoreOptions.NONE);
+    }
+
+    private void beImpatient() throws Exception {
+        backend.close();
+        backend = SdCoreAdapter.backend(IMPATIENT, folder, CoreOptions.NONE);
     }
 
     private ObjectNode at(String pointer) {

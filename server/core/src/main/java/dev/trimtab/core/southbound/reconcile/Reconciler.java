@@ -58,8 +58,6 @@ public final class Reconciler implements Runnable {
     private static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
     private static final String OVERDUE = "the commit was not confirmed in time; the device waits for its undo";
-    private static final String TIMED =
-            "as a confirmed commit: the device undoes it if the deadline passes or the connection is lost first";
     private static final String UNTIMED = "without a confirmed commit on the device: only the server can undo it";
 
     private final Context context;
@@ -184,6 +182,9 @@ public final class Reconciler implements Runnable {
         TargetSnapshot intended = view.get().snapshot();
         report.intended(intended.revision());
         long present = backend.session();
+        if ((present == 0 || present != session) && context.connection().netconf() != null) {
+            TimedCommit.noteLostSession(context);
+        }
         if (present == 0) {
             session = 0;
             report.disconnected(backend.problem());
@@ -271,7 +272,7 @@ public final class Reconciler implements Runnable {
                         intended.revision(),
                         TargetResult.Status.APPLIED,
                         clock.instant(),
-                        TIMED)
+                        TimedCommit.SENT)
                 .isolated());
         if (!doubt.isEmpty()) {
             report.unverified(doubt);

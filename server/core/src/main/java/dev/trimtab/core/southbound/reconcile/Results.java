@@ -115,6 +115,12 @@ public final class Results implements Controller {
         return store.undelivered(backend);
     }
 
+    Optional<TargetResult> recorded(BackendId backend, long transaction) {
+        return store.results(transaction).stream()
+                .filter(result -> result.backend().equals(backend))
+                .findAny();
+    }
+
     @Override
     public void run(Context context) throws InterruptedException {
         while (!context.isStopping()) {

@@ -7,6 +7,7 @@ import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.RollbackTimer;
 import dev.trimtab.core.southbound.diff.Difference;
 import dev.trimtab.core.southbound.diff.PresentTree;
+import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.schema.Instance;
@@ -26,6 +27,13 @@ import java.util.Optional;
 final class TimedCommit {
     /** The device's timer runs longer than the server's, so that a confirmation at the last moment still arrives. */
     private static final Duration GRACE = Duration.ofSeconds(5);
+
+    /** Stored with a result, and recognized by the next leader. */
+    static final String SENT =
+            "as a confirmed commit: the device undoes it if the deadline passes or the connection is lost first";
+
+    private static final String LOST =
+            "the session ended before the device had answered a confirmation, so it may have undone the change";
 
     private final Reconciler.Context context;
     private final RollbackTimer timer;
@@ -55,6 +63,25 @@ final class TimedCommit {
                 .or(() -> marks.isUnconfirmed(configuration.target(), configuration.revision())
                         ? Optional.of(Instant.EPOCH)
                         : Optional.empty());
+    }
+
+    /** Takes back "applied" for what the device had only for as long as a session lasted. */
+    static void noteLostSession(Reconciler.Context context) throws InterruptedException {
+        for (TargetSnapshot sent : context.held().unconfirmed()) {
+            if (context.results()
+                    .recorded(context.id(), sent.transaction())
+                    .filter(result -> result.message().equals(SENT))
+                    .isPresent()) {
+                var lost = new TargetResult(
+                        context.id(),
+                        sent.transaction(),
+                        sent.revision(),
+                        TargetResult.Status.NOT_VERIFIED,
+                        context.clock().instant(),
+                        LOST);
+                context.results().add(List.of(lost.isolated()));
+            }
+        }
     }
 
     /** Asks the device whether it has rolled back the commits that were undone while it was away. */
