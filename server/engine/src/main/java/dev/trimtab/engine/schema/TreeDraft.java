@@ -47,6 +47,11 @@ public final class TreeDraft {
                 : NormalizedNodes.findNode(before, id);
     }
 
+    /** Whether a node was there before the change, and no step has touched it. */
+    public boolean hasUntouched(YangInstanceIdentifier id) {
+        return !touched.concerns(id) && NormalizedNodes.findNode(before, id).isPresent();
+    }
+
     /** A leaf-list without values is none, which yangtools would keep as an empty one. */
     private static boolean isWithoutValues(NormalizedNode node) {
         return node instanceof LeafSetNode<?> leafList && leafList.isEmpty();
@@ -66,9 +71,6 @@ public final class TreeDraft {
 
     /** Makes sure that a list entry or a presence container is there. */
     public void create(YangInstanceIdentifier id, DataContainerNode withoutContent) {
-        if (!touched.concerns(id) && NormalizedNodes.findNode(before, id).isPresent()) {
-            return;
-        }
         forgetPlaces(id);
         touched.addPlace(id);
         withoutContent.body().forEach(key -> touched.add(id.node(key.name())));

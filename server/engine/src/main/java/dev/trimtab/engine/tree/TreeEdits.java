@@ -48,7 +48,7 @@ public final class TreeEdits {
      */
     public static void put(TreeDraft m, LoadedModel model, Instance at, NormalizedNode node) {
         AnnotationEdits.drop(m, at);
-        createParents(m, model, at);
+        prepareWrite(m, model, at);
         TreeRemoval.write(m, at.id(), at.schema(), node);
     }
 
@@ -62,7 +62,7 @@ public final class TreeEdits {
      * New entries of lists that the user orders come last.
      */
     public static void merge(TreeDraft m, LoadedModel model, Instance at, NormalizedNode node, LeafLists leafLists) {
-        createParents(m, model, at);
+        prepareWrite(m, model, at);
         new TreeMerge(m, leafLists).merge(at.id(), at.schema(), node);
     }
 
@@ -210,6 +210,13 @@ public final class TreeEdits {
             throw new IllegalStateException("edit does not fit model " + model + ": " + decoded.violations());
         }
         return node;
+    }
+
+    /** A leaf that exists has its parents, and its cases are selected. */
+    private static void prepareWrite(TreeDraft m, LoadedModel model, Instance at) {
+        if (at.schema().kind() != Kind.LEAF || !m.hasUntouched(at.id())) {
+            createParents(m, model, at);
+        }
     }
 
     /** Merges the list entries and presence containers above {@code at}, which yangtools does not create by itself. */
