@@ -11,6 +11,7 @@ import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,9 @@ public final class DriftCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (requestsApproval && !way.adopt) {
+            throw new WrongInputException("--request-approval needs --adopt");
+        }
         String url = ResourceUrls.target(target) + "/drift";
         try (ApiClient api = server.connect()) {
             if (way.correct) {
