@@ -68,7 +68,7 @@ class SharedBackendTest {
                 leaf id { type string; }
                 leaf type { type string; mandatory true; }
                 leaf mtu { type uint16; }
-                list peer { key id; leaf id { type string; } }
+                list peer { key id; leaf id { type string; } leaf state { type string; config false; } }
                 container trace { presence "it is traced"; }
               }
               %s

@@ -107,7 +107,9 @@ final class ForeignConfig {
 
     /** In OpenConfig's lists an entry without {@code config} is only state. Its key shows all the same. */
     private static boolean mayBeState(SchemaNode list) {
-        return list.child("config") != null || list.child("state") != null;
+        return list.children().stream()
+                .anyMatch(child -> child.kind() == SchemaNode.Kind.CONTAINER
+                        && Set.of("config", "state").contains(child.name()));
     }
 
     private boolean isOurs(Path path) {
