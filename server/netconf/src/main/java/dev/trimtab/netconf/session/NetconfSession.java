@@ -1,5 +1,6 @@
 package dev.trimtab.netconf.session;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.netconf.xml.XmlElement;
 import dev.trimtab.netconf.xml.XmlReader;
 import dev.trimtab.netconf.xml.XmlText;
@@ -21,6 +22,9 @@ public final class NetconfSession implements AutoCloseable {
     private static final long ELEMENTS_MAX = Runtime.getRuntime().maxMemory() / 2048;
 
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
+
+    /** netconfd does not answer an RPC that it reads together with the hello, and NETCONF has no sign that a hello was read. */
+    private static final Duration AFTER_HELLO = Duration.ofMillis(100);
 
     private final Transport transport;
     private final Framing framing;
@@ -54,6 +58,9 @@ public final class NetconfSession implements AutoCloseable {
             framing.useChunks();
         } else if (!capabilities.contains(BASE + "1.0")) {
             throw fail("the device's hello has no version of NETCONF that the server has offered");
+        }
+        if (isNetconfd()) {
+            Uninterruptibles.sleepUninterruptibly(AFTER_HELLO);
         }
     }
 
