@@ -248,6 +248,21 @@ class NetconfTest {
     }
 
     @Test
+    void cancelWithoutAnAnswerKeepsAndNamesTheEqualValueOfOthers() throws Exception {
+        start();
+        connect(",'profile':'netconf-1.0'");
+        apply("PUT", radio, "{'power':1}");
+        other.run(Ncclient.edit("candidate", "<name>same</name>"), "<commit/>");
+
+        send("POST", pending("{'power':1,'name':'same'}") + "/cancel", "");
+
+        awaitInSync();
+        assertThat(other.read("running", "//radio/*")).containsExactly("same", "1");
+        assertThat(drift()).isEmpty();
+        awaitState("left-behind", "/radio/name");
+    }
+
+    @Test
     void deleteOnAWipedDeviceCreatesNothing() throws Exception {
         start();
         connect(",'drift':'report'");
@@ -281,7 +296,7 @@ class NetconfTest {
     @Test
     void deviceThatIsCutOffUndoesTheChangeByItsOwnTimer() throws Exception {
         start("--log-level=debug2");
-        connect(",'request-timeout':3600");
+        connect(",'request-timeout':60"); // well beyond the device's timer
         apply("PUT", radio, "{'power':1}");
         other.run(Ncclient.edit("candidate", "<name>theirs</name>"), "<commit/>");
         String commit = pending("{'power':2,'name':'ours'}");

@@ -6,6 +6,7 @@ import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.RollbackTimer;
 import dev.trimtab.core.southbound.diff.Difference;
+import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.diff.PresentTree;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -84,14 +85,23 @@ final class TimedCommit {
         }
     }
 
-    /** Asks the device whether it has rolled back the commits that were undone while it was away. */
+    /**
+     * Forgets the commits that were undone while the device was away. If it still has all of one, it had the same before or has failed to roll
+     * back. The two look alike, so what the commit added is reported as left behind, and not deleted.
+     */
     static void findRollbacks(Reconciler.Context context, Backend backend, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         for (TargetSnapshot sent : context.held().unconfirmed()) {
             if (sent.revision().compareTo(intended.revision()) < 0
                     && sent.model().equals(intended.model())
-                    && context.marks().isUnconfirmed(sent.target(), sent.revision())
-                    && lacksPartOf(sent, Difference.paths(sent, intended), backend)) {
+                    && context.marks().isUnconfirmed(sent.target(), sent.revision())) {
+                List<Path> places = Difference.paths(sent, intended);
+                if (!lacksPartOf(sent, places, backend)) {
+                    List<Path> added = places.stream()
+                            .filter(place -> Nodes.at(intended, place).isEmpty())
+                            .toList();
+                    context.report().leftBehind(added, List.of());
+                }
                 context.held().rolledBack(sent.revision());
             }
         }
@@ -101,11 +111,13 @@ final class TimedCommit {
             throws BackendRefusedException, BackendUnavailableException {
         for (Path place : places) {
             Instance at = PathResolver.logged(sent.model(), place);
+            var value = sent.read(at.id()).orElse(null);
+            if (value == null) {
+                continue;
+            }
             PresentTree present = PresentTree.of(sent.model(), backend.read(place), sent.root());
-            List<Edit> edits = TreeEdits.edits(
-                    at,
-                    present.tree().readNode(at.id()).orElse(null),
-                    sent.read(at.id()).orElse(null));
+            List<Edit> edits =
+                    TreeEdits.edits(at, present.tree().readNode(at.id()).orElse(null), value);
             if (edits.stream().anyMatch(Edit.Put.class::isInstance)) {
                 return true;
             }
