@@ -41,6 +41,7 @@
     <module>server/features</module>
     <module>server/features/approvals</module>
     <module>server/features/loops</module>
+    <module>server/features/services</module>
     <module>server/features/gitops</module>
     <module>server/features/telemetry</module>
     <module>server/features/rollouts</module>
@@ -108,6 +109,7 @@
     <netty.version>4.1.137.Final</netty.version>
     <nimbus.version>10.9.1</nimbus.version>
     <oidc-sdk.version>11.39</oidc-sdk.version>
+    <pcollections.version>4.0.2</pcollections.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opa-client.version>0.4.4</opa-client.version>
     <opa-wasm.version>1.0.4</opa-wasm.version>
@@ -240,6 +242,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jetbrains.kotlinx</groupId>
@@ -441,6 +448,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-feature-approvals</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-feature-services</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

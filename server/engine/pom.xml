@@ -107,6 +107,13 @@
   <build>
     <resources>
       <resource>
+        <directory>${project.basedir}/../../yang/service/1.0.0</directory>
+        <targetPath>yang/service/1.0.0</targetPath>
+        <includes>
+          <include>*.yang</include>
+        </includes>
+      </resource>
+      <resource>
         <directory>${project.basedir}/../../yang/constraints/1.0.0</directory>
         <targetPath>yang/constraints/1.0.0</targetPath>
         <includes>

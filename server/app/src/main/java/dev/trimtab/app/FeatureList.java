@@ -11,6 +11,7 @@ import dev.trimtab.feature.gitops.GitOpsFeature;
 import dev.trimtab.feature.loops.LoopsFeature;
 import dev.trimtab.feature.roc.RocFeature;
 import dev.trimtab.feature.rollouts.RolloutsFeature;
+import dev.trimtab.feature.services.ServicesFeature;
 import dev.trimtab.feature.sims.SimsFeature;
 import dev.trimtab.feature.telemetry.TelemetryFeature;
 import dev.trimtab.model.TargetId;
@@ -27,6 +28,7 @@ public final class FeatureList {
             Path data, Path credentials, UnrestoredTargets unrestored, Function<TargetId, Access> access) {
         return List.of(
                 platform -> new CredentialsFeature(platform, credentials),
+                ServicesFeature::new,
                 platform -> new GitOpsFeature(platform, unrestored, data.resolve("git")),
                 ApprovalsFeature::new,
                 LoopsFeature::new,

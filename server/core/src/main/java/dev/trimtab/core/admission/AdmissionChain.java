@@ -77,6 +77,7 @@ public final class AdmissionChain {
                 : candidate.pending().command().source();
         var write = new Write(candidate, source, system, now, targets);
         List<RecordChange> records = new ArrayList<>(write.command().records());
+        candidate.parts().forEach((_, part) -> part.rendered().ifPresent(output -> records.addAll(output.records())));
         List<Objection> objections = new ArrayList<>();
         for (AdmissionCheck check : checks) {
             switch (check.place().appliesTo(source) ? ask(check, write) : Verdict.ALLOW) {

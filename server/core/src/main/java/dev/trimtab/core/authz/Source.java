@@ -9,6 +9,8 @@ public enum Source {
     GIT,
     /** The plugin folder, and values that are adopted from a backend. */
     SERVER,
+    /** Restores the values of services at the paths that it names, when their override has ended. */
+    SERVICE,
     /** Pauses a loop, disables a workflow or removes an account, and does nothing else. */
     STOP,
     /** The server takes back a transaction that a backend refused, as was agreed when it was made. */

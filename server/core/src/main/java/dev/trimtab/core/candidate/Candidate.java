@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.claim.LazyClaims;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
@@ -50,6 +51,7 @@ public record Candidate(
      * @param migrated whether the tree has another model than the target's present one
      * @param octets what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
      * @param growth the bytes that it adds to the configuration; negative if it takes more away
+     * @param rendered empty unless it changes or overwrites the claims of services
      */
     public record Part(
             WorkingTree.BaseSnapshot ground,
@@ -59,7 +61,22 @@ public record Candidate(
             List<Edit> edits,
             Optional<Migrated> migrated,
             long octets,
-            long growth) {
+            long growth,
+            Optional<Rendered> rendered) {
+
+        Part with(Rendered output) {
+            return new Part(ground, modification, tip, indexes, edits, migrated, octets, growth, Optional.of(output));
+        }
+
+        /** Its edits without the output of services. */
+        public List<Edit> requestedEdits() {
+            return rendered.map(Rendered::requested).orElse(edits);
+        }
+
+        /** The claims on the configuration that it leads to. */
+        LazyClaims claims() {
+            return rendered.map(output -> LazyClaims.of(output.claims())).orElse(ground.claims());
+        }
 
         /** The size of the configuration that it leads to. */
         public long bytes() {
@@ -75,17 +92,23 @@ public record Candidate(
         }
 
         public TargetChange change() {
-            return new TargetChange(tree().served().model().id(), ground.nextRevision(), edits, migrated);
+            return new TargetChange(
+                    tree().served().model().id(),
+                    ground.nextRevision(),
+                    edits,
+                    migrated,
+                    rendered.map(Rendered::requested));
         }
 
         /** The configuration that it builds on, without the transaction and time of that. */
         public TargetSnapshot before() {
-            return snapshot(base().revision(), ground.snapshot());
+            return snapshot(base().revision(), ground.snapshot()).with(ground.claims());
         }
 
         /** The configuration that it leads to, likewise. */
         public TargetSnapshot after() {
-            return snapshot(ground.nextRevision(), TreeEdits.after(modification));
+            return snapshot(ground.nextRevision(), TreeEdits.after(modification))
+                    .with(claims());
         }
 
         private TargetSnapshot snapshot(Revision revision, DataTreeSnapshot data) {
@@ -93,7 +116,7 @@ public record Candidate(
         }
 
         boolean isIdle() {
-            return edits.isEmpty() && migrated.isEmpty();
+            return edits.isEmpty() && migrated.isEmpty() && rendered.isEmpty();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.plugin.Plugin;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.Base;
@@ -20,7 +21,7 @@ import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.TreeDraft;
-import dev.trimtab.engine.tree.KeptSecrets;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.tree.TreeFootprint;
 import dev.trimtab.engine.tree.TreeSize;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
@@ -57,10 +59,11 @@ public final class CandidateBuilder {
     private final Plugins plugins;
     private final Authorizer authorizer;
     private final PendingCommand pending;
-    private final Base systemBase;
+    private final WorkingTree.BaseSnapshot systemGround;
     private final List<Violation> violations = new ArrayList<>();
     private final Mistakes mistakes;
-    private final Map<TargetId, List<Step>> steps = new HashMap<>();
+    private final Map<TargetId, TargetDraft> drafts = new LinkedHashMap<>();
+    private final Map<TargetId, Base> reads = new HashMap<>();
     private final ModelChanges models;
     private final CatalogChanges targets;
     private final Map<TargetId, Candidate.Part> parts = new LinkedHashMap<>();
@@ -81,7 +84,7 @@ public final class CandidateBuilder {
         this.pending = pending;
         this.mistakes = mistakes;
         this.memory = Check.MEMORY.appliesTo(pending.command().source()) ? pending.memory() : WorkingMemory.UNBOUNDED;
-        this.systemBase = trees.require(TargetId.SYSTEM).ground().base();
+        this.systemGround = trees.require(TargetId.SYSTEM).ground();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
         this.links = new LinkCheck(
@@ -109,21 +112,29 @@ public final class CandidateBuilder {
         List<Operation> system = byTarget.remove(TargetId.SYSTEM);
         if (system != null) {
             attempt(TargetId.SYSTEM, () -> {
-                part(TargetId.SYSTEM, trees.require(TargetId.SYSTEM), system);
+                finish(draft(trees.require(TargetId.SYSTEM), system));
                 followCatalog(byTarget);
             });
             mistakes.failIfAny(); // what the other targets are depends on it
             targets.migrating().forEach(target -> byTarget.putIfAbsent(target, List.of()));
         }
-        byTarget.forEach((target, operations) -> attempt(target, () -> part(target, operations)));
+        byTarget.forEach((target, operations) -> attempt(target, () -> draft(target, operations)));
+        Map<TargetId, Rendered> rendered =
+                trees.claims().renderer().map(this::render).orElse(Map.of());
+        drafts.forEach((target, draft) -> {
+            if (!target.equals(TargetId.SYSTEM)) {
+                attempt(target, () -> finish(draft));
+            }
+        });
+        rendered.forEach((target, output) -> parts.computeIfPresent(target, (_, part) -> part.with(output)));
         pending.command()
                 .expected()
                 .forEach((target, revision) -> attempt(target, () -> checkRevision(target, revision)));
         pending.answers().requireAll();
         mistakes.failIfAny();
         checkLinks();
-        Map<TargetId, Base> reads = new HashMap<>(links.reads());
-        reads.put(TargetId.SYSTEM, systemBase);
+        links.reads().forEach(reads::putIfAbsent);
+        reads.put(TargetId.SYSTEM, systemGround.base());
         return new Candidate(
                 trees.nextAppend(),
                 pending,
@@ -138,10 +149,8 @@ public final class CandidateBuilder {
         written.forEach(links::checkWritten);
         links.checkRemoved(models::all);
         links.violations()
-                .forEach((target, found) -> mistakes.add(
-                        target,
-                        steps.getOrDefault(target, List.of()),
-                        new Failure.Invalid(target, List.copyOf(found))));
+                .forEach((target, found) ->
+                        mistakes.add(target, steps(target), new Failure.Invalid(target, List.copyOf(found))));
         mistakes.failIfAny();
     }
 
@@ -152,7 +161,7 @@ public final class CandidateBuilder {
         } catch (MistakesException _) {
             // They are noted.
         } catch (FailureException e) {
-            mistakes.add(target, steps.getOrDefault(target, List.of()), e.failure());
+            mistakes.add(target, steps(target), e.failure());
         }
         violations.clear();
     }
@@ -171,13 +180,13 @@ public final class CandidateBuilder {
         return targets.removed();
     }
 
-    private void part(TargetId target, List<Operation> operations) {
+    private void draft(TargetId target, List<Operation> operations) {
         trees.requireLoaded(target);
         if (targets.fresh(target).isEmpty() && trees.find(target).isEmpty()) {
             FailureException missing = Targets.notFound(target);
             operations.forEach(operation -> mistakes.add(operation, missing.failure()));
         } else {
-            part(target, tree(target), operations);
+            draft(tree(target), operations);
         }
     }
 
@@ -188,28 +197,64 @@ public final class CandidateBuilder {
         }
     }
 
-    private void part(TargetId target, WorkingTree tree, List<Operation> operations) {
+    private TargetDraft draft(WorkingTree tree, List<Operation> operations) {
+        plugins.find(tree.served().model().id()).ifPresent(Plugin::requireAvailable);
+        List<Step> own = steps(tree, operations);
+        mistakes.failIfAny(tree.target());
+        var draft = new TargetDraft(tree.ground(), targets.migrating(tree.target()), own, mistakes);
+        drafts.put(tree.target(), draft);
+        return draft;
+    }
+
+    private void finish(TargetDraft draft) {
+        WorkingTree tree = draft.ground().tree();
         Optional<Plugin> plugin = plugins.find(tree.served().model().id());
         plugin.ifPresent(Plugin::requireAvailable);
-        List<Step> own = steps(tree, operations);
-        mistakes.failIfAny(target);
-        steps.put(target, own);
-        Candidate.Part part = memory.charging(() -> finish(tree, own));
+        Candidate.Part part = memory.charging(() -> validate(draft));
         plugin.ifPresent(one -> ask(one, part));
-        parts.put(target, part);
+        parts.put(tree.target(), part);
     }
 
-    private void change(TargetId target, LoadedModel model, List<Step> steps, TreeDraft draft) {
-        targets.migrating(target).ifPresent(begun -> TreeEdits.put(draft, model, Instance.root(model), begun.root()));
-        steps.forEach(step -> mistakes.attempt(step.operation(), () -> execute(step, model, draft)));
-        mistakes.failIfAny(target);
+    /** Lets services add their output to the drafts. If that fails, a preview goes on without it. */
+    private Map<TargetId, Rendered> render(Renderer renderer) {
+        if (!drafts.containsKey(TargetId.SYSTEM) && !concernsServices(renderer)) {
+            return Map.of();
+        }
+        drafts.forEach((target, draft) -> attempt(target, () -> memory.charging(draft::validated)));
+        mistakes.failIfAny();
+        var workspace = new Workspace(pending.command(), systemGround, trees, targets, models, drafts, mistakes);
+        try {
+            return memory.charging(() -> renderer.render(workspace));
+        } catch (RecordChangedException | MistakesException e) {
+            throw e;
+        } catch (FailureException e) {
+            TargetId target = e.failure() instanceof Failure.Invalid invalid
+                    ? invalid.target()
+                    : drafts.keySet().iterator().next();
+            mistakes.add(target, steps(target), e.failure());
+            mistakes.failIfAny();
+            drafts.values().forEach(draft -> draft.setOutput(_ -> {}));
+            return Map.of();
+        } finally {
+            reads.putAll(workspace.reads());
+            reads.keySet().stream()
+                    .filter(target -> !target.equals(TargetId.SYSTEM))
+                    .forEach(pending.dependencies()::add);
+        }
     }
 
-    /** What a migration makes counts as written by the command: nothing of it disappears without being named. */
-    private Payload payload(TargetId target, List<Step> steps) {
-        Payload payload = Payload.of(steps);
-        targets.migrating(target).ifPresent(begun -> payload.add(YangInstanceIdentifier.of(), begun.root()));
-        return payload;
+    private boolean concernsServices(Renderer renderer) {
+        for (TargetId target : drafts.keySet()) {
+            if (renderer.concerns(systemGround.root(), target)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Step> steps(TargetId target) {
+        TargetDraft draft = drafts.get(target);
+        return draft == null ? List.of() : draft.steps();
     }
 
     private void ask(Plugin plugin, Candidate.Part part) {
@@ -231,69 +276,26 @@ public final class CandidateBuilder {
         return Step.decode(model, root, operations, mistakes);
     }
 
-    static void execute(Step step, LoadedModel model, TreeDraft draft) {
-        switch (step) {
-            case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
-            case Step.Check check -> check.requireHolds(model, draft);
-            case Step.Allocate allocate -> TreeEdits.createParents(draft, model, allocate.at());
-            case Step.Write write -> {
-                KeptSecrets kept = KeptSecrets.of(draft, write.at(), write.node());
-                if (!kept.violations().isEmpty()) {
-                    throw new Failure.Invalid(write.operation().target(), kept.violations()).asException();
-                }
-                write(write, model, draft);
-                kept.restore();
-                TreeEdits.annotate(draft, model, write.annotations());
-            }
-        }
-    }
-
-    private static void write(Step.Write step, LoadedModel model, TreeDraft draft) {
-        switch (step.operation()) {
-            case Operation.Replace _, Operation.Allocate _ -> TreeEdits.put(draft, model, step.at(), step.node());
-            case Operation.Update _ -> TreeEdits.merge(draft, model, step.at(), step.node());
-            case Operation.Create create -> {
-                if (draft.read(step.at().id()).isPresent()) {
-                    throw new Failure.FailedPrecondition(create.path() + " exists already").asException();
-                }
-                TreeEdits.put(draft, model, step.at(), step.node());
-            }
-            case Operation.Delete _, Operation.Require _ ->
-                throw new IllegalStateException(step.operation() + " writes nothing");
-        }
-    }
-
-    private Candidate.Part finish(WorkingTree tree, List<Step> own) {
-        TargetId target = tree.target();
-        LoadedModel model = tree.served().model();
-        WorkingTree.BaseSnapshot ground = tree.ground();
-        try {
-            List<Step> all = new ArrayList<>(own);
-            all.addAll(Allocations.resolve(ground, own, draft -> change(target, model, own, draft), mistakes));
-            ValidatedChange settled =
-                    ValidatedChange.of(ground, draft -> change(target, model, all, draft), payload(target, all));
-            written.put(target, settled.verdict().links());
-            violations.addAll(settled.violations());
-            failIfInvalid(tree.target());
-            return part(
-                    ground,
-                    settled.modification(),
-                    settled.tip(),
-                    settled.verdict().indexes());
-        } catch (DataValidationFailedException | IllegalArgumentException e) {
-            // The tree's own checks are the last line of defence; ours have passed or could not run.
-            throw new Failure.Invalid(
-                            tree.target(),
-                            List.of(new Violation(Path.ROOT, "structure", null, String.valueOf(e.getMessage()), null)))
-                    .asException();
-        }
+    private Candidate.Part validate(TargetDraft draft) {
+        TargetId target = draft.ground().tree().target();
+        ValidatedChange change = draft.validated();
+        written.put(target, change.verdict().links());
+        violations.addAll(change.violations());
+        failIfInvalid(target);
+        return part(
+                draft.ground(),
+                change.modification(),
+                change.tip(),
+                change.verdict().indexes(),
+                draft::edits);
     }
 
     private Candidate.Part part(
             WorkingTree.BaseSnapshot ground,
             DataTreeModification modification,
             DataTreeCandidateTip tip,
-            ConstraintIndexes indexes) {
+            ConstraintIndexes indexes,
+            Supplier<List<Edit>> edits) {
         WorkingTree tree = ground.tree();
         long growth = TreeSize.growth(tip);
         reserveForRemoved(Math.max(0, -growth));
@@ -302,10 +304,11 @@ public final class CandidateBuilder {
                 modification,
                 tip,
                 indexes,
-                TreeEdits.edits(tree.served().model(), tip),
+                edits.get(),
                 targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
                 pending.command().dryRun() ? 0 : TreeFootprint.octets(tip),
-                growth);
+                growth,
+                Optional.empty());
     }
 
     /** A short request can delete much, and the transaction holds all of that as text. */
@@ -337,7 +340,7 @@ public final class CandidateBuilder {
 
     private void failIfInvalid(TargetId target) {
         if (!violations.isEmpty()) {
-            mistakes.add(target, steps.getOrDefault(target, List.of()), new Failure.Invalid(target, violations));
+            mistakes.add(target, steps(target), new Failure.Invalid(target, violations));
             violations.clear();
             mistakes.failIfAny(target);
         }
@@ -401,7 +404,14 @@ public final class CandidateBuilder {
         DataTreeModification modification = draft.finish();
         try {
             DataTreeCandidateTip tip = ground.prepare(modification);
-            parts.put(tree.target(), part(ground, modification, tip, ConstraintIndexes.UNKNOWN));
+            parts.put(
+                    tree.target(),
+                    part(
+                            ground,
+                            modification,
+                            tip,
+                            ConstraintIndexes.UNKNOWN,
+                            () -> TreeEdits.edits(tree.served().model(), tip)));
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("target " + tree.target() + " cannot be emptied", e);
         }

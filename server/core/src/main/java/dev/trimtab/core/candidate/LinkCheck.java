@@ -100,7 +100,7 @@ final class LinkCheck {
         for (Link link : links) {
             Optional<TargetId> to = targetOf(link);
             boolean isValid = to.isPresent()
-                    && (mayRead(to.get(), link.entry()) || existed(from, to.get(), link))
+                    && (mayRead(to.get(), link.entry()) || existed(from, to.get(), link) || isOfService(from, to.get()))
                     && after(to.get()).filter(tree -> tree.has(link)).isPresent();
             if (!isValid) {
                 String reason = "there is no target '" + link.target() + "' of the model " + link.model() + " that has "
@@ -108,6 +108,14 @@ final class LinkCheck {
                 add(from, new Violation(link.leaf(), RULE, link.value(), link.message() + ": " + reason, APP_TAG));
             }
         }
+    }
+
+    private boolean isOfService(TargetId from, TargetId to) {
+        return Optional.ofNullable(parts.get(from))
+                .flatMap(Candidate.Part::rendered)
+                .filter(output ->
+                        output.referable().contains(to) && output.requested().isEmpty())
+                .isPresent();
     }
 
     private static Optional<TargetId> targetOf(Link link) {

@@ -114,7 +114,7 @@ public final class ModelChanges {
     }
 
     /** Ids of the models that the candidate removes. */
-    Collection<ModelId> removed() {
+    public Collection<ModelId> removed() {
         return changed.entrySet().stream()
                 .filter(change -> change.getValue().isEmpty() && !models.isBuiltIn(change.getKey()))
                 .map(Map.Entry::getKey)

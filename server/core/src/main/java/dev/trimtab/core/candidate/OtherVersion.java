@@ -114,7 +114,7 @@ public final class OtherVersion {
         var mistakes = new Mistakes(command);
         var draft = new TreeDraft(shown.intended().newModification());
         for (Step step : Step.decode(model, shown.root(), command.operations(), mistakes)) {
-            mistakes.attempt(step.operation(), () -> CandidateBuilder.execute(step, model, draft));
+            mistakes.attempt(step.operation(), () -> TargetDraft.execute(step, model, draft));
         }
         mistakes.failIfAny();
         NormalizedNode root = TreeEdits.after(draft.finish())

@@ -10,7 +10,9 @@ import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
@@ -24,6 +26,7 @@ import java.util.function.BooleanSupplier;
  * @param result fails with {@link UnansweredException} when the candidate has further questions, and with {@link dev.trimtab.core.commit.OvertakenException}
  *     when it has to be built again
  * @param parts gets what its candidate changes, before the result
+ * @param dependencies gets the targets that a candidate with the output of services reads and changes
  * @param memory of the request that it is for
  * @param queuedAt as {@link System#nanoTime}
  */
@@ -36,6 +39,7 @@ public record PendingCommand(
         CompletableFuture<CommitResult> result,
         Stopwatch stopwatch,
         AtomicReference<Map<TargetId, Candidate.Part>> parts,
+        Set<TargetId> dependencies,
         WorkingMemory memory,
         long queuedAt) {
     /** A command that has not been built yet; called on the thread of its request. */
@@ -56,6 +60,7 @@ public record PendingCommand(
                 result,
                 stopwatch,
                 new AtomicReference<>(Map.of()),
+                ConcurrentHashMap.newKeySet(),
                 WorkingMemory.OF_REQUEST.orElse(WorkingMemory.OF_SERVER),
                 System.nanoTime());
     }

@@ -66,11 +66,12 @@ public final class Previews {
         DataTreeSnapshot after = TreeEdits.after(part.modification());
         Optional<TargetSnapshot> present = targets.find(tree.target()).map(view -> view.snapshot());
         return new TargetSnapshot(
-                tree.target(),
-                tree.served(),
-                revision,
-                present.map(TargetSnapshot::transaction).orElse(0L),
-                present.map(TargetSnapshot::time).orElse(Instant.EPOCH),
-                after);
+                        tree.target(),
+                        tree.served(),
+                        revision,
+                        present.map(TargetSnapshot::transaction).orElse(0L),
+                        present.map(TargetSnapshot::time).orElse(Instant.EPOCH),
+                        after)
+                .with(part.claims());
     }
 }

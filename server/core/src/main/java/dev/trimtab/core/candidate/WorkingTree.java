@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.claim.LazyClaims;
 import dev.trimtab.core.store.Base;
 import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.store.Numbering;
@@ -44,7 +45,7 @@ public final class WorkingTree {
         this.target = target;
         this.revisions = jumps.revisions(target);
         this.served = served;
-        this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0);
+        this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0, LazyClaims.NONE);
         this.top = committed;
     }
 
@@ -65,6 +66,7 @@ public final class WorkingTree {
         private final DataTreeSnapshot snapshot;
         private final @Nullable NormalizedNode root;
         private final long bytes;
+        private final LazyClaims claims;
         private volatile ConstraintIndexes indexes;
 
         private BaseSnapshot(
@@ -74,8 +76,10 @@ public final class WorkingTree {
                 DataTreeSnapshot snapshot,
                 @Nullable NormalizedNode root,
                 ConstraintIndexes indexes,
-                long bytes) {
+                long bytes,
+                LazyClaims claims) {
             this.bytes = bytes;
+            this.claims = claims;
             this.data = data;
             this.base = base;
             this.tip = tip;
@@ -105,6 +109,10 @@ public final class WorkingTree {
         /** Its size, as {@link TreeSize} has it, without the root. */
         long bytes() {
             return bytes;
+        }
+
+        LazyClaims claims() {
+            return claims;
         }
 
         public WorkingTree tree() {
@@ -156,11 +164,20 @@ public final class WorkingTree {
     /** Puts the candidate of {@code append} on top; the next modification builds on it. */
     synchronized void stack(UUID append, Candidate.Part part) {
         Base next = next(top.base, append);
-        NormalizedNode root = part.tip().getRootNode().dataAfter();
+        // A part may change only claims, and the library's candidate for no change has no data.
+        NormalizedNode changed = part.tip().getRootNode().dataAfter();
+        NormalizedNode root = changed == null ? part.ground().root : changed;
         top = root != null && beginsNewTree(next)
-                ? ground(served.model().newTree(root), next, part.indexes(), part.bytes())
+                ? ground(served.model().newTree(root), next, part.indexes(), part.bytes(), part.claims())
                 : new BaseSnapshot(
-                        part.ground().data, next, part.tip(), part.modification(), root, part.indexes(), part.bytes());
+                        part.ground().data,
+                        next,
+                        part.tip(),
+                        part.modification(),
+                        root,
+                        part.indexes(),
+                        part.bytes(),
+                        part.claims());
     }
 
     private static boolean beginsNewTree(Base base) {
@@ -168,13 +185,13 @@ public final class WorkingTree {
     }
 
     /** The tree as it is now. Its own tip would move on with the next commit; that of an idle change stays. */
-    private BaseSnapshot ground(DataTree tree, Base base, ConstraintIndexes indexes, long bytes) {
+    private BaseSnapshot ground(DataTree tree, Base base, ConstraintIndexes indexes, long bytes, LazyClaims claims) {
         DataTreeSnapshot snapshot = tree.takeSnapshot();
         DataTreeModification idle = snapshot.newModification();
         idle.ready();
         try {
             NormalizedNode root = snapshot.readNode(YangInstanceIdentifier.of()).orElse(null);
-            return new BaseSnapshot(tree, base, tree.prepare(idle), snapshot, root, indexes, bytes);
+            return new BaseSnapshot(tree, base, tree.prepare(idle), snapshot, root, indexes, bytes, claims);
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("a change of nothing does not fit target " + target, e);
         }
@@ -192,20 +209,32 @@ public final class WorkingTree {
 
     /** Commits a part that was built on the committed state; what is stacked above it stays. */
     public TargetSnapshot commit(UUID append, Candidate.Part part, long transaction, Instant time) {
-        advance(append, part.ground(), part.tip(), part.indexes(), part.bytes());
+        advance(append, part.ground(), part.tip(), part.indexes(), part.bytes(), part.claims());
         return snapshot(transaction, time);
     }
 
-    /** The same for a stored change, which is valid. Its indexes and its size are found out here. */
-    public TargetSnapshot replay(UUID append, DataTreeCandidateTip change, long transaction, Instant time) {
+    /** The same for a stored change, which is valid. Its indexes and its size are found out here, and changed claims when they are needed. */
+    public TargetSnapshot replay(
+            UUID append, DataTreeCandidateTip change, boolean changesClaims, long transaction, Instant time) {
         BaseSnapshot builtOn = committed;
         ConstraintIndexes indexes = served.validator().follow(builtOn.indexes, change);
-        advance(append, builtOn, change, indexes, builtOn.bytes + TreeSize.growth(change));
+        advance(
+                append,
+                builtOn,
+                change,
+                indexes,
+                builtOn.bytes + TreeSize.growth(change),
+                changesClaims ? new LazyClaims() : builtOn.claims);
         return snapshot(transaction, time);
     }
 
     private synchronized void advance(
-            UUID append, BaseSnapshot builtOn, DataTreeCandidateTip candidate, ConstraintIndexes after, long bytes) {
+            UUID append,
+            BaseSnapshot builtOn,
+            DataTreeCandidateTip candidate,
+            ConstraintIndexes after,
+            long bytes,
+            LazyClaims claims) {
         Base next = next(committed.base, append);
         boolean isTop = top == committed || top.base.equals(next);
         if (!builtOn.base.equals(committed.base)) {
@@ -213,9 +242,14 @@ public final class WorkingTree {
                     "a change of target " + target + " was built on " + builtOn.base + ", not on " + committed.base);
         }
         builtOn.data.commit(candidate);
-        NormalizedNode root = candidate.getRootNode().dataAfter();
+        NormalizedNode changed = candidate.getRootNode().dataAfter();
+        NormalizedNode root = changed == null ? builtOn.root : changed;
         committed = ground(
-                root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data, next, after, bytes);
+                root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data,
+                next,
+                after,
+                bytes,
+                claims);
         if (isTop) {
             top = committed;
         }
@@ -235,6 +269,7 @@ public final class WorkingTree {
                 time,
                 committed.snapshot,
                 committed.indexes,
-                committed.bytes);
+                committed.bytes,
+                committed.claims);
     }
 }

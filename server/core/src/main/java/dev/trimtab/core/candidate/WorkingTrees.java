@@ -27,10 +27,30 @@ public final class WorkingTrees {
 
     private final AtomicLong appends = new AtomicLong();
     private final Jumps jumps;
+    private final ClaimIndex claims;
     private volatile long term;
 
     public WorkingTrees(Jumps jumps) {
         this.jumps = jumps;
+        this.claims = new ClaimIndex(this);
+    }
+
+    private WorkingTrees(WorkingTrees original) {
+        this.jumps = original.jumps;
+        this.claims = original.claims;
+    }
+
+    public ClaimIndex claims() {
+        return claims;
+    }
+
+    /** Commits one transaction to its trees. {@link #frozenBetweenTransactions} sees all of it or nothing. */
+    public synchronized void applyTransaction(Runnable commits) {
+        commits.run();
+    }
+
+    synchronized WorkingTrees frozenBetweenTransactions() {
+        return frozen();
     }
 
     public Optional<WorkingTree> find(TargetId target) {
@@ -108,7 +128,7 @@ public final class WorkingTrees {
 
     /** The committed trees of now, for who builds on them without committing. */
     WorkingTrees frozen() {
-        var frozen = new WorkingTrees(jumps);
+        var frozen = new WorkingTrees(this);
         frozen.loading.putAll(loading);
         trees.forEach((target, tree) -> frozen.trees.put(target, tree.frozen()));
         frozen.removed.putAll(removed);

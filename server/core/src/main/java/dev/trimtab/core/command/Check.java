@@ -3,6 +3,7 @@ package dev.trimtab.core.command;
 import static dev.trimtab.core.authz.Source.GIT;
 import static dev.trimtab.core.authz.Source.PENDING_UNDO;
 import static dev.trimtab.core.authz.Source.REFUSAL_UNDO;
+import static dev.trimtab.core.authz.Source.SERVICE;
 import static dev.trimtab.core.authz.Source.STOP;
 import static dev.trimtab.core.authz.Source.UPGRADE;
 
@@ -18,8 +19,8 @@ import java.util.Locale;
  */
 public enum Check {
     /** The policy lets the principal write there. */
-    RIGHTS(PENDING_UNDO, UPGRADE),
-    /** Values are allocated, and the result fits the model, its plugin, and the references between targets. */
+    RIGHTS(PENDING_UNDO, UPGRADE, SERVICE),
+    /** Values are allocated, services are rendered, and the result fits the model, its plugin, and the references between targets. */
     MODEL,
     /** New settings of a feature can work. */
     SETTINGS(PENDING_UNDO, UPGRADE),
@@ -32,9 +33,9 @@ public enum Check {
     /** No commit that waits for confirmation locks the target. */
     LOCK(PENDING_UNDO, UPGRADE),
     /** Git does not own the values; or it diverts to a branch. */
-    OWNERSHIP(PENDING_UNDO, UPGRADE, STOP, GIT),
+    OWNERSHIP(PENDING_UNDO, UPGRADE, STOP, GIT, SERVICE),
     /** No rule wants a second person; or it diverts to reviewers. */
-    APPROVAL(PENDING_UNDO, UPGRADE, STOP, REFUSAL_UNDO),
+    APPROVAL(PENDING_UNDO, UPGRADE, STOP, REFUSAL_UNDO, SERVICE),
     /** Refuses nothing. It adds records that have to be committed with the change. */
     RECORDS;
 

@@ -93,7 +93,7 @@ final class CheckpointLoader {
         var tree = new WorkingTree(saved.target(), served, before, jumps);
         try {
             DataTreeCandidateTip tip = tree.ground().prepare(modification(saved, tree));
-            tree.replay(saved.base().madeBy(), tip, saved.transaction(), saved.time());
+            tree.replay(saved.base().madeBy(), tip, true, saved.transaction(), saved.time());
             return tree;
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("the saved configuration of target " + saved.target() + " does not fit", e);

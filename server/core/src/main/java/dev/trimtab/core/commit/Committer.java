@@ -1,8 +1,10 @@
 package dev.trimtab.core.commit;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Previews;
 import dev.trimtab.core.candidate.WorkingTree;
@@ -114,6 +116,11 @@ public final class Committer {
     /** What every command has to pass; for any thread, which may add to it. */
     public AdmissionChain admission() {
         return admission;
+    }
+
+    /** For any thread. */
+    public ClaimIndex claims() {
+        return trees.claims();
     }
 
     /** Previews of commands on these trees; for any thread. */
@@ -244,11 +251,18 @@ public final class Committer {
         }
         batch.builder().slow().ifPresent(pending -> {
             Map<TargetId, WorkingTree.BaseSnapshot> bases = new HashMap<>();
-            for (TargetId target : locks.wanted(pending.command())) {
-                trees.find(target).ifPresent(tree -> bases.put(target, tree.ground()));
+            for (TargetId target : locks.wanted(pending)) {
+                if (locks.areFree(Set.of(target))) { // services may have led it to the target of another slow command
+                    trees.find(target).ifPresent(tree -> bases.put(target, tree.ground()));
+                }
             }
             locks.lock(bases.keySet());
-            slow.add(new SlowBuild(pending, bases, thread, batch.builder().late()));
+            slow.add(new SlowBuild(
+                    pending,
+                    trees.require(TargetId.SYSTEM).ground(),
+                    bases,
+                    thread,
+                    batch.builder().late()));
             var _ = batch.builder().late().whenComplete((_, _) -> queue.wakeUp());
             patience = PATIENCE_MIN;
         });
@@ -301,7 +315,7 @@ public final class Committer {
         Set<TargetId> targets = one.bases().keySet();
         locks.unlock(targets);
         one.finished().join().ifPresent(finished -> {
-            if (!one.isCurrent(trees)) {
+            if (!one.isCurrent(trees) || (finished instanceof Built made && !mayWriteOutput(made))) {
                 one.pending().result().completeExceptionally(new OvertakenException());
             } else if (!repeated.answer(one.pending())) {
                 switch (finished) {
@@ -317,7 +331,16 @@ public final class Committer {
         });
     }
 
-    private void propose(Built built, Set<TargetId> targets) {
+    /** The targets that only services change may not have been locked. */
+    private boolean mayWriteOutput(Built built) {
+        return locks.areFree(built.candidate().parts().keySet())
+                && built.candidate().parts().values().stream()
+                        .allMatch(part -> part.rendered().isEmpty()
+                                || part.tree().committed().isSameAs(part.ground()));
+    }
+
+    private void propose(Built built, Set<TargetId> locked) {
+        Set<TargetId> targets = Sets.union(locked, built.candidate().parts().keySet());
         if (!built.isLarge()) {
             writer.write(List.of(built), List.of(), false, 0);
         } else if (!built.pending().isGivenUp()) {

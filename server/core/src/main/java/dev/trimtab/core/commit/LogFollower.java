@@ -195,9 +195,10 @@ final class LogFollower {
                 Built own = proposed.get(committed.id());
                 if (own == null) {
                     isExpected = false;
-                    replay(TransactionCodec.decode(committed), committed.id());
+                    trees.applyTransaction(() -> replay(TransactionCodec.decode(committed), committed.id()));
                 } else {
-                    publish(own.candidate(), own.transaction().at(committed.index()));
+                    trees.applyTransaction(
+                            () -> publish(own.candidate(), own.transaction().at(committed.index())));
                 }
                 if (checkpoints != null) {
                     checkpoints.pass(committed);
@@ -270,7 +271,8 @@ final class LogFollower {
         modification.ready();
         try {
             DataTreeCandidateTip tip = ground.prepare(modification);
-            TargetSnapshot snapshot = tree.replay(append, tip, transaction.index(), transaction.time());
+            TargetSnapshot snapshot =
+                    tree.replay(append, tip, change.requested().isPresent(), transaction.index(), transaction.time());
             return new Replayed(snapshot, TreeFootprint.octets(tip));
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             throw new IllegalStateException(

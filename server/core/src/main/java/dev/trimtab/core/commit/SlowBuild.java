@@ -12,12 +12,14 @@ import java.util.concurrent.Future;
 /**
  * A command that its thread goes on building after its batch has ended. Source: ADR 16.
  *
+ * @param system that it is built on
  * @param bases of the targets that are locked for it
  * @param thread ends the work when it is cancelled
  * @param finished what comes of it; nothing if it was answered
  */
 record SlowBuild(
         PendingCommand pending,
+        WorkingTree.BaseSnapshot system,
         Map<TargetId, WorkingTree.BaseSnapshot> bases,
         Future<?> thread,
         CompletableFuture<Optional<Finished>> finished) {
@@ -30,10 +32,15 @@ record SlowBuild(
 
     /** Whether its targets are as they were. One that got another model has another tree, perhaps at the same revision. */
     boolean isCurrent(WorkingTrees trees) {
-        return bases.values().stream()
-                .allMatch(base -> trees.find(base.tree().target())
-                                .filter(base.tree()::equals)
-                                .isPresent()
-                        && base.tree().committed().isSameAs(base));
+        boolean hasSameServices = trees.claims().renderer().stream()
+                .allMatch(by -> by.isSame(
+                        system.root(),
+                        trees.require(TargetId.SYSTEM).committed().root()));
+        return hasSameServices
+                && bases.values().stream()
+                        .allMatch(base -> trees.find(base.tree().target())
+                                        .filter(base.tree()::equals)
+                                        .isPresent()
+                                && base.tree().committed().isSameAs(base));
     }
 }

@@ -33,7 +33,7 @@ final class TargetLocks {
         }
         Set<TargetId> ahead = new HashSet<>(locked);
         return pending -> {
-            Set<TargetId> wanted = wanted(pending.command());
+            Set<TargetId> wanted = wanted(pending);
             boolean isFree = Collections.disjoint(ahead, wanted);
             if (!isFree) {
                 ahead.addAll(wanted);
@@ -42,9 +42,10 @@ final class TargetLocks {
         };
     }
 
-    /** The targets that a command may change. */
-    Set<TargetId> wanted(Command command) {
-        Set<TargetId> wanted = new HashSet<>();
+    /** The targets that a command may change. Those of services' output are known from its last attempt. */
+    Set<TargetId> wanted(PendingCommand pending) {
+        Command command = pending.command();
+        Set<TargetId> wanted = new HashSet<>(command.dryRun() ? Set.of() : pending.dependencies());
         for (Operation operation : command.dryRun() ? List.<Operation>of() : command.operations()) {
             wanted.add(operation.target());
             if (operation.target().equals(TargetId.SYSTEM)) {
@@ -52,6 +53,10 @@ final class TargetLocks {
             }
         }
         return wanted;
+    }
+
+    boolean areFree(Set<TargetId> targets) {
+        return Collections.disjoint(locked, targets);
     }
 
     void lock(Set<TargetId> targets) {

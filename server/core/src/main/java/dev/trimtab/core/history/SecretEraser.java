@@ -72,7 +72,8 @@ public final class SecretEraser implements Eraser {
                 change.model(),
                 change.revision(),
                 isOfModel ? erase(change.edits()) : change.edits(),
-                change.migrated().map(migrated -> erase(migrated, isOfModel)));
+                change.migrated().map(migrated -> erase(migrated, isOfModel)),
+                change.requested().map(edits -> isOfModel ? erase(edits) : edits));
     }
 
     private Migrated erase(Migrated migrated, boolean isToModel) {

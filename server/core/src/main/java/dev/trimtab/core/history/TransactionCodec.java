@@ -86,15 +86,18 @@ public final class TransactionCodec {
         out.writeStartObject();
         out.writeStringField("model", change.model().name());
         out.writeStringField("version", change.model().version());
-        write(change.edits(), out);
+        write("edits", change.edits(), out);
+        if (change.requested().isPresent()) {
+            write("requested", change.requested().get(), out);
+        }
         if (change.migrated().isPresent()) {
             write(change.migrated().get(), out);
         }
         out.writeEndObject();
     }
 
-    private static void write(List<Edit> edits, JsonGenerator out) throws IOException {
-        out.writeArrayFieldStart("edits");
+    private static void write(String name, List<Edit> edits, JsonGenerator out) throws IOException {
+        out.writeArrayFieldStart(name);
         for (Edit edit : edits) {
             out.writeStartObject();
             switch (edit) {
@@ -121,7 +124,7 @@ public final class TransactionCodec {
         out.writeStringField("version", migrated.from().version());
         raw("config", migrated.config(), out);
         if (!migrated.edits().isEmpty()) {
-            write(migrated.edits(), out);
+            write("edits", migrated.edits(), out);
         }
         if (migrated.isWhole()) {
             out.writeBooleanField("whole", true);
@@ -209,6 +212,7 @@ public final class TransactionCodec {
             String version = "";
             List<Edit> edits = List.of();
             Migrated migrated = null;
+            List<Edit> requested = null;
             while (in.nextToken() == JsonToken.FIELD_NAME) {
                 String name = in.currentName();
                 in.nextToken();
@@ -216,12 +220,18 @@ public final class TransactionCodec {
                     case "model" -> model = in.getText();
                     case "version" -> version = in.getText();
                     case "edits" -> edits = objects(this::edit);
+                    case "requested" -> requested = objects(this::edit);
                     case "migrated" -> migrated = migrated();
                     default -> in.skipChildren();
                 }
             }
             Revision revision = committed.revisions().getOrDefault(target, Revision.NONE);
-            return new TargetChange(new ModelId(model, version), revision, edits, Optional.ofNullable(migrated));
+            return new TargetChange(
+                    new ModelId(model, version),
+                    revision,
+                    edits,
+                    Optional.ofNullable(migrated),
+                    Optional.ofNullable(requested));
         }
 
         private Migrated migrated() throws IOException {

@@ -38,7 +38,8 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
                 change.model(),
                 change.revision(),
                 seen.apply(change.edits()),
-                change.migrated().map(one -> one.seenBy(decision).with(seen.apply(one.edits()), one.isWhole())));
+                change.migrated().map(one -> one.seenBy(decision).with(seen.apply(one.edits()), one.isWhole())),
+                change.requested().map(seen));
     }
 
     /** Nobody can say any more what was secret in it. */

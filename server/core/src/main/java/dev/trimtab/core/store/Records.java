@@ -27,6 +27,7 @@ final class Records {
         /** What adapters have made follows from the configuration, which has its own bounds. Refusing it would orphan objects. */
         LEDGERS("ledgers/", "ledgers", Long.MAX_VALUE >> 21),
         PROVIDER_SESSIONS("provider-sessions/", "sessions of the identity provider", 128),
+        SERVICES("services/", "values that people share with services", 128),
         OTHERS("", "accounts, sessions and other records", 64);
 
         private final String prefix;

@@ -1,5 +1,6 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.core.claim.LazyClaims;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
@@ -23,6 +24,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
  * @param time when that transaction was committed
  * @param indexes what validation knows about the tree
  * @param bytes its size, as {@link dev.trimtab.engine.tree.TreeSize} has it; 0 for one that was never the present configuration
+ * @param claims of services; {@code ClaimIndex} resolves them
  */
 public record TargetSnapshot(
         TargetId target,
@@ -32,7 +34,8 @@ public record TargetSnapshot(
         Instant time,
         DataTreeSnapshot intended,
         ConstraintIndexes indexes,
-        long bytes) {
+        long bytes,
+        LazyClaims claims) {
 
     /** A configuration of which validation knows nothing yet. */
     public TargetSnapshot(
@@ -42,7 +45,11 @@ public record TargetSnapshot(
             long transaction,
             Instant time,
             DataTreeSnapshot intended) {
-        this(target, served, revision, transaction, time, intended, ConstraintIndexes.UNKNOWN, 0);
+        this(target, served, revision, transaction, time, intended, ConstraintIndexes.UNKNOWN, 0, LazyClaims.UNKNOWN);
+    }
+
+    public TargetSnapshot with(LazyClaims known) {
+        return new TargetSnapshot(target, served, revision, transaction, time, intended, indexes, bytes, known);
     }
 
     public LoadedModel model() {

@@ -263,13 +263,19 @@ public final class ConfirmedCommits {
         return (changes.isEmpty() ? commit.locked() : changes.keySet()).stream().allMatch(target -> {
             PolicyDecision decision = authorizer.decide(principal, Action.WRITE, target);
             TargetChange change = changes.get(target);
+            if (change != null
+                    && change.isOnlyOfServices()
+                    && !changes.values().stream().allMatch(TargetChange::isOnlyOfServices)) {
+                return true;
+            }
             if (isAuthor || change == null) {
                 return decision.allowsAnything()
                         || (isAuthor && !target.equals(TargetId.SYSTEM) && changes.containsKey(TargetId.SYSTEM));
             }
             return change.migrated().isPresent()
                     ? decision.allows(Path.ROOT)
-                    : change.edits().stream().allMatch(edit -> decision.allows(Annotations.governed(edit.path())));
+                    : change.requestedEdits().stream()
+                            .allMatch(edit -> decision.allows(Annotations.governed(edit.path())));
         });
     }
 

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * The command that undoes a transaction: what the transaction changed is as it was before, whatever else has changed since.
  *
  * <p>It is refused where something that the transaction changed has another value by now: undo the later transaction first. A target
- * that was migrated has changed as a whole.
+ * that was migrated has changed as a whole. The output of services is not undone but rendered again, since others may share it by now.
  */
 final class Rollback {
     private static final Logger log = LoggerFactory.getLogger(Rollback.class);
@@ -74,6 +74,14 @@ final class Rollback {
         var rollback = new Rollback(transaction, targets);
         transaction.targets().forEach(rollback::undo);
         return rollback;
+    }
+
+    void requireOwnChanges() {
+        if (transaction.targets().values().stream().allMatch(TargetChange::isOnlyOfServices)) {
+            throw new Failure.FailedPrecondition("transaction " + transaction.index()
+                            + " changed only what services own; change their instances instead")
+                    .asException();
+        }
     }
 
     /** A target that the undo removes takes its configuration with it. What later transactions have put there becomes a conflict. */
@@ -179,12 +187,15 @@ final class Rollback {
     }
 
     private void undo(TargetId target, TargetChange change) {
+        if (change.isOnlyOfServices()) {
+            return;
+        }
         TargetSnapshot present =
                 targets.find(target).map(view -> view.snapshot()).orElse(null);
         if (present == null) {
             // The transaction removed it; the entry in the configuration of the server, which comes back too, adds it
             // again.
-            undo(target, change.edits().stream(), Optional.empty());
+            undo(target, change.requestedEdits().stream(), Optional.empty());
             return;
         }
         expected.put(target, present.revision());
@@ -205,15 +216,25 @@ final class Rollback {
             conflicts.add(new Place(target, Path.ROOT));
             return;
         }
-        change.edits().forEach(edit -> findErased(edit, present));
-        change.edits().stream()
-                .filter(edit -> !isStillAsLeft(edit, present))
+        List<Edit> edits = change.requestedEdits();
+        edits.forEach(edit -> findErased(edit, present));
+        edits.stream()
+                .filter(edit -> !isStillAsLeft(edit, present) && !isStillAsRendered(edit, change, present))
                 .forEach(edit -> conflicts.add(new Place(target, edit.path())));
         // What was put goes first, the last one first: entries that the user orders come back at the end, in their
         // order.
-        Stream<Edit> puts = change.edits().reversed().stream().filter(Edit.Put.class::isInstance);
-        Stream<Edit> deletes = change.edits().stream().filter(Edit.Delete.class::isInstance);
+        Stream<Edit> puts = edits.reversed().stream().filter(Edit.Put.class::isInstance);
+        Stream<Edit> deletes = edits.stream().filter(Edit.Delete.class::isInstance);
         undo(target, Stream.concat(puts, deletes), Optional.of(present));
+    }
+
+    /** Whether services wrote at the same place in the same transaction, and all of that place is as they left it. */
+    private static boolean isStillAsRendered(Edit requested, TargetChange change, TargetSnapshot present) {
+        return change.requested().isPresent()
+                && (present.revision().equals(change.revision())
+                        || change.edits().stream()
+                                .anyMatch(edit ->
+                                        edit.path().contains(requested.path()) && isStillAsLeft(edit, present)));
     }
 
     /** The log has a mask only where a secret was erased. */

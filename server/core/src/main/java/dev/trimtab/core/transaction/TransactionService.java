@@ -11,6 +11,7 @@ import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Catalogs;
+import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.OtherVersion;
 import dev.trimtab.core.candidate.PendingCommand;
@@ -58,6 +59,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -208,6 +210,11 @@ public final class TransactionService implements AutoCloseable {
         effects.askOf(source);
     }
 
+    /** What services claim, and who renders them. */
+    public ClaimIndex claims() {
+        return committer.claims();
+    }
+
     /** The checks that every command has to pass. */
     public AdmissionChain admission() {
         return committer.admission();
@@ -304,9 +311,12 @@ public final class TransactionService implements AutoCloseable {
         Revision base = revision(command);
         Map<TargetId, List<DestructiveEffect>> removals = effects.ofPossibleRemovals(command);
         Answers answers = Answers.none();
+        Set<TargetId> dependencies = Set.of();
         for (int i = 0; i <= settings.preparationsMax(); i++) {
             var pending =
                     new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>(), stopwatch);
+            pending.dependencies().addAll(dependencies);
+            dependencies = pending.dependencies();
             try {
                 CommitResult committed = queue.commit(pending);
                 // It is committed, so nothing may refuse it any more.
@@ -487,6 +497,7 @@ public final class TransactionService implements AutoCloseable {
             throw History.notFound(index).asException();
         }
         Rollback rollback = Rollback.of(transaction, targets);
+        rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         Command command = rollback.command(request);
         if (transaction.targets().keySet().stream().anyMatch(isGone)

@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The type modules of RFC 6991, and {@code trimtab-constraints}. They come with the program, for models that import them and do not bring their own. */
+/** The type modules of RFC 6991, {@code trimtab-constraints} and {@code trimtab-service}. They come with the program, for models that import them and do not bring their own. */
 final class IetfTypes {
     private static final List<String> MODULES = List.of("ietf-inet-types", "ietf-yang-types");
     private static final String REVISION = "2013-07-15";
+    private static final String SERVICE = "trimtab-service";
 
     private IetfTypes() {}
 
@@ -26,6 +27,11 @@ final class IetfTypes {
         if (lacks(model, ConstraintStatement.MODULE)) {
             sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
                     .imported("yang/constraints/1.0.0", ConstraintStatement.MODULE)
+                    .sources());
+        }
+        if (lacks(model, SERVICE)) {
+            sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
+                    .imported("yang/service/1.0.0", SERVICE)
                     .sources());
         }
         return sources.size() == model.sources().size() ? model : model.withSources(sources);

@@ -212,6 +212,22 @@ public final class TreeEdits {
         return node;
     }
 
+    /** Gives a leaf a value, and leaves it its annotations. What is missing above is created. */
+    public static void putLeaf(TreeDraft m, LoadedModel model, Instance at, Object value) {
+        prepareWrite(m, model, at);
+        m.write(at.id(), ImmutableNodes.leafNode(at.schema().id(), value));
+    }
+
+    /** Makes sure that a list entry or a presence container exists. */
+    public static void create(TreeDraft m, LoadedModel model, Instance at) {
+        createParents(m, model, at);
+        m.create(
+                at.id(),
+                at.id().getLastPathArgument() instanceof NodeIdentifierWithPredicates entry
+                        ? emptyEntry(entry)
+                        : emptyContainer(at.schema().id()));
+    }
+
     /** A leaf that exists has its parents, and its cases are selected. */
     private static void prepareWrite(TreeDraft m, LoadedModel model, Instance at) {
         if (at.schema().kind() != Kind.LEAF || !m.hasUntouched(at.id())) {

@@ -185,12 +185,23 @@ public final class Validator {
         return links;
     }
 
+    /** Whether an {@link Allocator} can find a value for a leaf. */
+    public boolean canAllocate(SchemaNode leaf) {
+        Pool pool = pool(leaf);
+        return pool != null && pool.canAllocate();
+    }
+
     @Nullable Pool pool(SchemaNode leaf) {
         return index.pool(leaf);
     }
 
     Collection<Pool> pools() {
         return index.pools();
+    }
+
+    /** The model as expressions see it. */
+    public XSchema schema() {
+        return schema;
     }
 
     XNode cursor(NormalizedNode root) {

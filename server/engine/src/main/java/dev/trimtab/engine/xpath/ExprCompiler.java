@@ -99,6 +99,9 @@ final class ExprCompiler {
     }
 
     private Typed variable(Expression.Variable variable, Scope scope) {
+        if (scope.variables() != null) {
+            return scope.variables().compile(variable);
+        }
         if (!variable.name().equals("this")) {
             throw new UnsupportedXPathException(
                     "YANG has no variables, and so no $" + variable.name(), variable.position());

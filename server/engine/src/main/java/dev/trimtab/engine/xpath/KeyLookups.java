@@ -105,7 +105,9 @@ final class KeyLookups {
                         || steps.getFirst().axis() == AxisName.ATTRIBUTE)
                 && steps.getFirst().predicates().isEmpty()
                 && key.name()
-                        .equals(NodeMatcher.of(steps.getFirst().test(), scope.module())
+                        .equals(scope.matcher(
+                                        steps.getFirst(),
+                                        scope.context().stream().flatMap(Place::below))
                                 .name());
     }
 

@@ -35,7 +35,8 @@ final class PathCompiler {
     }
 
     private static Typed root(Scope scope) {
-        return new Typed((Expr.OfNodes) context -> List.of(context.node().tree().root()), roots(scope.current()));
+        return new Typed(
+                (Expr.OfNodes) context -> List.of(context.current().tree().root()), roots(scope.current()));
     }
 
     /** The root, seen from any of the places. */
@@ -55,7 +56,7 @@ final class PathCompiler {
         List<Step> compiled = new ArrayList<>();
         for (Expression.Step step : joined(steps)) {
             Axis axis = axis(step);
-            NodeMatcher test = NodeMatcher.of(step.test(), scope.module());
+            NodeMatcher test = scope.matcher(step, places.stream().flatMap(axis::places));
             places = places.stream()
                     .flatMap(axis::places)
                     .filter(place -> test.accepts(place.schema()))

@@ -1,7 +1,11 @@
 package dev.trimtab.engine.xpath;
 
 import dev.trimtab.engine.expression.BoundExpression;
+import dev.trimtab.engine.expression.Expression;
+import dev.trimtab.engine.expression.NodeTest;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QNameModule;
 
@@ -13,16 +17,49 @@ import org.opendaylight.yangtools.yang.common.QNameModule;
  * @param context where the context node may lie
  * @param current where the node lies that the whole expression starts from
  * @param reads collects what is read
+ * @param variables null unless it is a {@link TemplateExpression}
  */
 record Scope(
-        @Nullable BoundExpression source, QNameModule module, Set<Place> context, Set<Place> current, Reads reads) {
+        @Nullable BoundExpression source,
+        QNameModule module,
+        Set<Place> context,
+        Set<Place> current,
+        Reads reads,
+        @Nullable Variables variables) {
+
+    Scope(@Nullable BoundExpression source, QNameModule module, Set<Place> context, Set<Place> current, Reads reads) {
+        this(source, module, context, current, reads, null);
+    }
+
+    /** Binds the name in a step. In a template it belongs to the module of the one node with that name among {@code candidates}. */
+    NodeMatcher matcher(Expression.Step step, Stream<Place> candidates) {
+        if (variables == null || !(step.test() instanceof NodeTest.Named named)) {
+            return NodeMatcher.of(step.test(), module);
+        }
+        List<QNameModule> modules = candidates
+                .map(Place::schema)
+                .filter(schema -> !schema.isText() && schema.node().name().equals(named.name()))
+                .map(schema -> schema.name().getModule())
+                .filter(found -> named.module() == null || found.equals(named.module()))
+                .distinct()
+                .toList();
+        if (modules.size() != 1) {
+            throw new UnsupportedXPathException(
+                    modules.isEmpty()
+                            ? "there is no configuration node '" + named.name() + "' here"
+                            : "'" + named.name() + "' is ambiguous; write it as MODULE:" + named.name(),
+                    step.position());
+        }
+        return NodeMatcher.of(named, modules.getFirst());
+    }
+
     /** The same, for a part whose reads are collected apart. */
     Scope reading(Reads others) {
-        return new Scope(source, module, context, current, others);
+        return new Scope(source, module, context, current, others, variables);
     }
 
     Scope at(Set<Place> places) {
-        return new Scope(source, module, places, current, reads);
+        return new Scope(source, module, places, current, reads, variables);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.trimtab.engine.xpath;
 
 import dev.trimtab.engine.expression.BoundExpression;
+import dev.trimtab.engine.expression.Expression;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.Quirk;
@@ -105,7 +106,11 @@ public final class XPathCompiler {
         return new XPath(node -> expr.asBoolean(Context.start(node)), reads.toDependencies());
     }
 
-    private Reads newReads() {
+    Typed compile(Expression expression, Scope scope) {
+        return exprs.compile(expression, scope);
+    }
+
+    Reads newReads() {
         return new Reads(this::conditions);
     }
 

@@ -29,6 +29,7 @@ public final class XTree {
     private final Map<Object, Found> found = new HashMap<>();
     private int stepsLeft;
     private boolean evaluating;
+    private @Nullable Bindings variables;
 
     /**
      * What an expression gave.
@@ -67,6 +68,14 @@ public final class XTree {
     /** Who looks at the tree between evaluations spends nothing of the last one's budget. */
     public void endEvaluation() {
         evaluating = false;
+    }
+
+    void bind(Bindings values) {
+        variables = values;
+    }
+
+    Object variable(String name) {
+        return requireNonNull(variables).value(name);
     }
 
     int stepsLeft() {

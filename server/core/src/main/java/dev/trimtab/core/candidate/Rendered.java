@@ -1,0 +1,28 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What services do to one target in one command.
+ *
+ * @param claims after the command
+ * @param requested the edits that the command itself asks for
+ * @param overwritten the claims whose values the command changes or deletes by hand; it needs an override for each
+ * @param transferred the nodes that go from people to services or back, by adopting and detaching
+ * @param referable the targets to which claimed values may refer, whatever the principal may read
+ * @param records to commit with it
+ */
+public record Rendered(
+        Claims claims,
+        List<Edit> requested,
+        List<Claim> overwritten,
+        List<NodeKey> transferred,
+        Set<TargetId> referable,
+        List<RecordChange> records) {}

@@ -1,0 +1,41 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.TargetId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Adds the output of services to a candidate before it is validated. Thread-safe. See ADR 110. */
+public interface Renderer {
+    /** Whether a service has instances on a target, or may read or write it. Asked for every command, so it must be quick. */
+    boolean concerns(@Nullable NormalizedNode system, TargetId target);
+
+    /** Whether two configurations of {@code system} give the same services the same targets. */
+    boolean isSame(@Nullable NormalizedNode system, @Nullable NormalizedNode other);
+
+    /**
+     * Renders what a command makes necessary. It may be called several times for one command.
+     *
+     * @return the targets whose claims change or are overwritten
+     * @throws dev.trimtab.engine.failure.FailureException if the command has to be refused
+     */
+    Map<TargetId, Rendered> render(Workspace workspace);
+
+    /** The claims on all targets that have any, from committed configurations. */
+    Map<TargetId, Claims> renderAll(Function<TargetId, Optional<Configuration>> committed);
+
+    /** The whole tree of a target. */
+    record Configuration(ServedModel served, NormalizedNode root) {
+        static Configuration of(ServedModel served, @Nullable NormalizedNode root) {
+            return new Configuration(served, root == null ? CatalogChanges.emptyRoot(served) : root);
+        }
+
+        static Configuration of(WorkingTree.BaseSnapshot ground) {
+            return of(ground.tree().served(), ground.root());
+        }
+    }
+}

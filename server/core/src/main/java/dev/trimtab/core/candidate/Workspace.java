@@ -1,0 +1,116 @@
+package dev.trimtab.core.candidate;
+
+import com.google.common.collect.Maps;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.store.Base;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A candidate that is being built, as a {@link Renderer} sees it. Every target that it looks at becomes a read of the append. Not thread-safe. */
+public final class Workspace {
+    private final Command command;
+    private final WorkingTrees trees;
+    private final CatalogChanges catalog;
+    private final ModelChanges models;
+    private final Map<TargetId, TargetDraft> drafts;
+    private final Mistakes mistakes;
+    private final Map<TargetId, WorkingTree.BaseSnapshot> grounds = new HashMap<>();
+
+    Workspace(
+            Command command,
+            WorkingTree.BaseSnapshot system,
+            WorkingTrees trees,
+            CatalogChanges catalog,
+            ModelChanges models,
+            Map<TargetId, TargetDraft> drafts,
+            Mistakes mistakes) {
+        this.command = command;
+        this.trees = trees;
+        this.catalog = catalog;
+        this.models = models;
+        this.drafts = drafts;
+        this.mistakes = mistakes;
+        grounds.put(TargetId.SYSTEM, system);
+        drafts.forEach((target, draft) -> {
+            if (catalog.fresh(target).isEmpty()) {
+                grounds.put(target, draft.ground());
+            }
+        });
+    }
+
+    public Command command() {
+        return command;
+    }
+
+    /** The models after the command. */
+    public ModelChanges models() {
+        return models;
+    }
+
+    /** A target before the command; empty if it did not exist. */
+    public Optional<Renderer.Configuration> before(TargetId target) {
+        return ground(target).map(Renderer.Configuration::of);
+    }
+
+    public Claims claimsBefore(TargetId target) {
+        return ground(target)
+                .map(ground -> trees.claims().of(target, ground.claims()))
+                .orElse(Claims.NONE);
+    }
+
+    private Optional<WorkingTree.BaseSnapshot> ground(TargetId target) {
+        trees.requireLoaded(target);
+        return trees.find(target).map(tree -> grounds.computeIfAbsent(target, _ -> tree.ground()));
+    }
+
+    /** All targets as the drafts leave them now. Later changes of the drafts do not show in it. */
+    public Function<TargetId, Optional<Renderer.Configuration>> after() {
+        Map<TargetId, Optional<Renderer.Configuration>> changed = new HashMap<>();
+        catalog.fresh()
+                .forEach(tree -> changed.put(tree.target(), Optional.of(Renderer.Configuration.of(tree.ground()))));
+        drafts.forEach((target, draft) -> changed.put(target, Optional.of(draft.after())));
+        catalog.removed().forEach(tree -> changed.put(tree.target(), Optional.empty()));
+        return target -> changed.computeIfAbsent(target, this::before);
+    }
+
+    /** A target in its earlier model with the command's operations, as if it were neither removed nor migrated. */
+    public Optional<Renderer.Configuration> afterOperations(TargetId target) {
+        return isDrafted(target) && catalog.fresh(target).isEmpty()
+                ? Optional.of(draft(target).after())
+                : before(target);
+    }
+
+    public boolean isDrafted(TargetId target) {
+        return drafts.containsKey(target);
+    }
+
+    public boolean isRemoved(TargetId target) {
+        return catalog.removed().stream().anyMatch(tree -> tree.target().equals(target));
+    }
+
+    /** The targets that have a draft and are not removed. */
+    public List<TargetId> drafted() {
+        return drafts.keySet().stream().filter(target -> !isRemoved(target)).toList();
+    }
+
+    /** Makes the target a part of the candidate, if it is none yet. */
+    public TargetDraft draft(TargetId target) {
+        return drafts.computeIfAbsent(target, _ -> {
+            WorkingTree.BaseSnapshot ground = catalog.fresh(target)
+                    .map(WorkingTree::ground)
+                    .or(() -> ground(target))
+                    .orElseThrow(() -> Targets.notFound(target));
+            return new TargetDraft(ground, Optional.empty(), List.of(), mistakes);
+        });
+    }
+
+    Map<TargetId, Base> reads() {
+        return Maps.transformValues(grounds, WorkingTree.BaseSnapshot::base);
+    }
+}

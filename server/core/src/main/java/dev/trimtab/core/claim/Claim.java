@@ -1,0 +1,37 @@
+package dev.trimtab.core.claim;
+
+import java.util.Comparator;
+
+/**
+ * A service instance wants a node to exist. Of the claims on one node, the one that decides sorts first.
+ *
+ * @param value of a leaf, in canonical text, and perhaps secret; the sort key of a member of an ordered list; otherwise empty
+ */
+public record Claim(NodeKey node, String value, Claimant by) implements Comparable<Claim> {
+    private static final Comparator<Claim> ON_ONE_NODE = Comparator.comparingLong(
+                    (Claim claim) -> -(long) claim.by.priority)
+            .thenComparing(Claim::value)
+            .thenComparing(claim -> !claim.by.adopts)
+            .thenComparing(claim -> claim.by.instance)
+            .thenComparing(claim -> claim.by.rule)
+            .thenComparing(claim -> claim.by.item);
+
+    /**
+     * One run of a template's rule.
+     *
+     * @param item the entry of the instance that the rule ran for, as a relative path; empty for the instance itself
+     * @param adopts whether it takes over an equal value that a person has set
+     */
+    public record Claimant(ServiceInstance instance, String rule, String item, int priority, boolean adopts) {}
+
+    @Override
+    public int compareTo(Claim other) {
+        int order = node.compareTo(other.node);
+        return order != 0 ? order : ON_ONE_NODE.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return node + " by " + by;
+    }
+}

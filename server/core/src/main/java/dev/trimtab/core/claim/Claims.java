@@ -1,0 +1,155 @@
+package dev.trimtab.core.claim;
+
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/** The claims on one revision of a target. Immutable; a change shares what it does not touch, and costs O(log n). */
+public final class Claims {
+    public static final Claims NONE = new Claims(
+            TreePSet.<Claim>empty(),
+            TreePMap.<ServiceInstance, Integer>empty(),
+            TreePSet.<NodeKey>empty(),
+            TreePSet.<NodeKey>empty());
+
+    private static final ServiceInstance FIRST = new ServiceInstance("", TargetId.SYSTEM, "");
+
+    private final TreePSet<Claim> claims;
+    private final TreePMap<ServiceInstance, Integer> counts;
+    private final TreePSet<NodeKey> preset;
+    private final TreePSet<NodeKey> overridden;
+
+    private Claims(
+            TreePSet<Claim> claims,
+            TreePMap<ServiceInstance, Integer> counts,
+            TreePSet<NodeKey> preset,
+            TreePSet<NodeKey> overridden) {
+        this.claims = claims;
+        this.counts = counts;
+        this.preset = preset;
+        this.overridden = overridden;
+    }
+
+    public boolean isEmpty() {
+        return claims.isEmpty();
+    }
+
+    public Set<Claim> all() {
+        return claims;
+    }
+
+    /** How many claims each instance has. */
+    public NavigableMap<ServiceInstance, Integer> instances() {
+        return counts;
+    }
+
+    /** The claims on a node. The first one decides, and those with another value are overruled. */
+    public Stream<Claim> on(NodeKey node) {
+        return Stream.iterate(from(node), claim -> claim != null && claim.node().equals(node), claims::higher);
+    }
+
+    /** The claim that decides; null if there is none. */
+    public @Nullable Claim winner(NodeKey node) {
+        Claim first = from(node);
+        return first != null && first.node().equals(node) ? first : null;
+    }
+
+    /** A claim on the same node with the same priority and another value. */
+    public Optional<Claim> rival(Claim winner) {
+        int priority = winner.by().priority();
+        return Optional.ofNullable(claims.ceiling(probe(winner.node(), priority, winner.value() + '\0')))
+                .filter(other ->
+                        other.node().equals(winner.node()) && other.by().priority() == priority);
+    }
+
+    /** The winner of each claimed node at or below a canonical path. Only its last element may lack keys. */
+    public Stream<Claim> within(Path path) {
+        return within(NodeKey.of(path));
+    }
+
+    public Stream<Claim> within(NodeKey top) {
+        String text = top.toString();
+        String members = top.name() + "[";
+        return Stream.<Supplier<Stream<Claim>>>of(
+                        () -> Stream.ofNullable(winner(top)),
+                        () -> winners(
+                                new NodeKey(top.parent(), members),
+                                node -> node.parent().equals(top.parent())
+                                        && node.name().startsWith(members)),
+                        () -> winners(
+                                new NodeKey(text, ""), node -> node.parent().equals(text)),
+                        () -> below(text + "/"),
+                        () -> below(text + "["))
+                .flatMap(Supplier::get);
+    }
+
+    private Stream<Claim> below(String prefix) {
+        return winners(new NodeKey(prefix, ""), node -> node.parent().startsWith(prefix));
+    }
+
+    private Stream<Claim> winners(NodeKey first, Predicate<NodeKey> isInRange) {
+        return Stream.iterate(
+                from(first),
+                claim -> claim != null && isInRange.test(claim.node()),
+                claim -> from(new NodeKey(claim.node().parent(), claim.node().name() + '\0')));
+    }
+
+    private @Nullable Claim from(NodeKey node) {
+        return claims.ceiling(probe(node, Integer.MAX_VALUE, ""));
+    }
+
+    /** Sorts before every real claim with this priority and value. */
+    private static Claim probe(NodeKey node, int priority, String value) {
+        return new Claim(node, value, new Claim.Claimant(FIRST, "", "", priority, true));
+    }
+
+    /** The claimed nodes that a person has set too. An adopted node stays among them, so that an undo can give it back. */
+    public Set<NodeKey> preset() {
+        return preset;
+    }
+
+    /** Whether services own a node and no person does, so that it goes with its last claim. */
+    public boolean isOfServicesAlone(NodeKey node) {
+        Claim winner = winner(node);
+        return winner != null && (winner.by().adopts() || !preset.contains(node));
+    }
+
+    /** The claimed nodes that were changed or deleted by hand, and are not restored yet. */
+    public Set<NodeKey> overridden() {
+        return overridden;
+    }
+
+    public Claims with(Claim claim) {
+        return claims.contains(claim) ? this : new Claims(claims.plus(claim), counted(claim, 1), preset, overridden);
+    }
+
+    public Claims without(Claim claim) {
+        return claims.contains(claim) ? new Claims(claims.minus(claim), counted(claim, -1), preset, overridden) : this;
+    }
+
+    private TreePMap<ServiceInstance, Integer> counted(Claim claim, int more) {
+        ServiceInstance instance = claim.by().instance();
+        int count = counts.getOrDefault(instance, 0) + more;
+        return count == 0 ? counts.minus(instance) : counts.plus(instance, count);
+    }
+
+    public Claims withPreset(NodeKey node, boolean isPreset) {
+        return preset.contains(node) == isPreset
+                ? this
+                : new Claims(claims, counts, isPreset ? preset.plus(node) : preset.minus(node), overridden);
+    }
+
+    public Claims withOverridden(NodeKey node, boolean isOverridden) {
+        return overridden.contains(node) == isOverridden
+                ? this
+                : new Claims(claims, counts, preset, isOverridden ? overridden.plus(node) : overridden.minus(node));
+    }
+}

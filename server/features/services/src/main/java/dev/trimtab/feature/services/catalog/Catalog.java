@@ -1,0 +1,65 @@
+package dev.trimtab.feature.services.catalog;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.feature.services.template.Header;
+import dev.trimtab.model.TargetId;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The services of one configuration of {@code system}. It needs no model. Immutable.
+ *
+ * @param byTarget the offers that have their instances on a target, or may reach it
+ */
+public record Catalog(
+        SortedMap<String, Definition> definitions,
+        Map<Offer.Id, Offer> offers,
+        ImmutableListMultimap<TargetId, Offer> byTarget) {
+
+    static final Catalog EMPTY = of(Collections.emptySortedMap(), List.of());
+
+    static Catalog of(SortedMap<String, Definition> definitions, List<LabelledTarget> targets) {
+        Map<Offer.Id, Offer> offers = new LinkedHashMap<>();
+        var byTarget = ImmutableListMultimap.<TargetId, Offer>builder();
+        for (Definition definition : definitions.values()) {
+            for (Offer offer : offers(definition, targets)) {
+                offers.put(offer.id(), offer);
+                Sets.union(offer.reachable().keySet(), Set.of(offer.home().id()))
+                        .forEach(target -> byTarget.put(target, offer));
+            }
+        }
+        return new Catalog(definitions, offers, byTarget.build());
+    }
+
+    private static List<Offer> offers(Definition definition, List<LabelledTarget> targets) {
+        Header header;
+        try {
+            header = Header.of(definition.template());
+        } catch (DocumentException _) {
+            return List.of(); // Templates has the fault
+        }
+        List<LabelledTarget> usable =
+                targets.stream().filter(target -> header.uses(target.model())).toList();
+        List<LabelledTarget> shared = usable.stream().filter(definition::shares).toList();
+        ImmutableListMultimap<String, LabelledTarget> byEnterprise =
+                Multimaps.index(usable, LabelledTarget::enterprise);
+        return targets.stream()
+                .filter(target -> target.model().equals(header.model()))
+                .map(home -> {
+                    SortedMap<TargetId, LabelledTarget> reachable = new TreeMap<>();
+                    Iterables.concat(shared, byEnterprise.get(home.enterprise()))
+                            .forEach(target -> reachable.put(target.id(), target));
+                    return new Offer(definition, home, reachable);
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.trimtab.feature.services.catalog;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.TargetId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Reads and compiles the services of a configuration of {@code system}, again only when they have changed. Thread-safe. */
+public final class CatalogReader {
+    /** The present one, and those of a few candidates and dry runs. */
+    private static final int KEPT = 4;
+
+    private final SystemSection<SortedMap<String, Definition>> definitions;
+    private final SystemSection<List<LabelledTarget>> targets;
+    private final Cache<NormalizedNode, Catalog> catalogs = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .weakKeys()
+            .maximumSize(KEPT)
+            .build();
+    private final Cache<SortedMap<String, Definition>, Templates> templates =
+            CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(KEPT).build();
+
+    public CatalogReader(LoadedModel system) {
+        definitions = new SystemSection<>(
+                system,
+                "services",
+                json -> new TreeMap<>(json.path("service")
+                        .valueStream()
+                        .map(Definition::of)
+                        .collect(Collectors.toMap(Definition::name, definition -> definition))));
+        targets = new SystemSection<>(
+                system,
+                "targets",
+                json -> json.path("target")
+                        .valueStream()
+                        .flatMap(entry -> LabelledTarget.of(entry).stream())
+                        .sorted(Comparator.comparing(LabelledTarget::id))
+                        .toList());
+    }
+
+    /** As it is committed. */
+    public Catalog in(Targets committed) {
+        return in(committed.require(TargetId.SYSTEM).snapshot().root());
+    }
+
+    public Catalog in(@Nullable NormalizedNode system) {
+        if (system == null) {
+            return Catalog.EMPTY;
+        }
+        Catalog known = catalogs.getIfPresent(system);
+        if (known == null) {
+            SortedMap<String, Definition> defined = definitions.in(system);
+            known = defined.isEmpty() ? Catalog.EMPTY : Catalog.of(defined, targets.in(system));
+            catalogs.put(system, known);
+        }
+        return known;
+    }
+
+    public Templates compile(Catalog catalog, Function<ModelId, Optional<ServedModel>> models) {
+        Templates known = templates.getIfPresent(catalog.definitions());
+        if (known == null || !known.areFor(models)) {
+            known = Templates.of(catalog.definitions().values(), models);
+            templates.put(catalog.definitions(), known);
+        }
+        return known;
+    }
+}

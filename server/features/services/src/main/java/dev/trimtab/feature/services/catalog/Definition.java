@@ -1,0 +1,46 @@
+package dev.trimtab.feature.services.catalog;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * An entry of {@code /system/services/service}.
+ *
+ * @param sharedLabels each as {@code NAME=VALUE}
+ */
+public record Definition(
+        String name, String template, String role, Set<String> sharedTargets, Set<String> sharedLabels) {
+
+    static Definition of(JsonNode json) {
+        return new Definition(
+                json.path("name").asText(),
+                json.path("template").asText(),
+                json.path("role").asText(),
+                texts(json.path("shared-target")),
+                texts(json.path("shared-label")));
+    }
+
+    private static Set<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public Path entry() {
+        return Path.parse("/system/services").child(new PathElement("service", Map.of("name", name)));
+    }
+
+    /** Who has the rights that bound the template. */
+    public Principal principal() {
+        return new Principal("service:" + name, Set.of(role), "service");
+    }
+
+    boolean shares(LabelledTarget target) {
+        return sharedTargets.contains(target.id().value())
+                || target.labels().entrySet().stream()
+                        .anyMatch(label -> sharedLabels.contains(label.getKey() + "=" + label.getValue()));
+    }
+}

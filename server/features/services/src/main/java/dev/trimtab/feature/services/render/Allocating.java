@@ -1,0 +1,83 @@
+package dev.trimtab.feature.services.render;
+
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.validation.Allocation;
+import dev.trimtab.engine.xpath.EvaluationException;
+import dev.trimtab.engine.xpath.XNode;
+import dev.trimtab.engine.xpath.XSchema;
+import dev.trimtab.feature.services.catalog.Offer;
+import dev.trimtab.feature.services.template.Schemas;
+import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the leaves of one offer's instances that need a value from a pool. */
+record Allocating(Offer offer, Template template, Inputs before, Inputs after) {
+
+    /**
+     * An allocation for each leaf without a value. A new value gets one too, which checks that it is from the pool.
+     *
+     * @param changed nodes of the offer's target
+     * @param checksNew false for an offer that is new or changed, and for an undo
+     */
+    List<Operation> of(List<Instance> changed, boolean checksNew) {
+        TargetId home = offer.home().id();
+        List<Operation> allocations = new ArrayList<>();
+        for (Template.Pool pool : template.pools()) {
+            Set<Prefix> prefixes = changed.stream()
+                    .filter(node -> Schemas.isWithin(pool.leaf().node(), node.schema()))
+                    .map(node -> Prefix.of(node, Schemas.lists(pool.entry())))
+                    .collect(Collectors.toSet());
+            Map<Path, Optional<String>> earlier = new HashMap<>();
+            if (checksNew) {
+                before.entries(home, pool.entry(), prefixes)
+                        .forEach(entry -> earlier.put(Inputs.path(entry), value(pool, entry)));
+            }
+            after.entries(home, pool.entry(), prefixes).stream()
+                    .filter(entry -> value(pool, entry).isEmpty()
+                            || (checksNew && !value(pool, entry).equals(earlier.get(Inputs.path(entry)))))
+                    .map(entry -> allocation(pool, entry))
+                    .sorted(Comparator.comparing(operation -> operation.path().toString()))
+                    .forEach(allocations::add);
+        }
+        return allocations;
+    }
+
+    private static List<XSchema> wayToLeaf(Template.Pool pool) {
+        List<XSchema> line = Schemas.line(pool.leaf());
+        return line.subList(line.indexOf(pool.entry()) + 1, line.size());
+    }
+
+    private static Optional<String> value(Template.Pool pool, XNode entry) {
+        Optional<XNode> at = Optional.of(entry);
+        for (XSchema step : wayToLeaf(pool)) {
+            at = at.map(node -> node.firstChild(step));
+        }
+        return at.filter(leaf -> leaf.stored() != null).map(XNode::text);
+    }
+
+    private Operation allocation(Template.Pool pool, XNode entry) {
+        var scope = new InstanceScope(offer, template, after, entry);
+        Path path = Inputs.path(entry);
+        for (XSchema step : wayToLeaf(pool)) {
+            path = path.child(PathResolver.pathName(step.node()));
+        }
+        try {
+            String range = pool.range() == null ? "" : pool.range().require(entry, scope);
+            return new Operation.Allocate(offer.home().id(), path, new Allocation(range, pool.length()));
+        } catch (DocumentException | EvaluationException | IllegalArgumentException e) {
+            throw new RenderException(scope.name(), "cannot allocate " + path + ": " + e.getMessage());
+        }
+    }
+}

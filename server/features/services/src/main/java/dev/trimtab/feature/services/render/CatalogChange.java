@@ -1,0 +1,111 @@
+package dev.trimtab.feature.services.render;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.feature.services.catalog.Catalog;
+import dev.trimtab.feature.services.catalog.Definition;
+import dev.trimtab.feature.services.catalog.Offer;
+import dev.trimtab.feature.services.catalog.RuleOrder;
+import dev.trimtab.feature.services.catalog.Templates;
+import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The services before and after a command. */
+record CatalogChange(Catalog before, Templates templatesBefore, Catalog after, Templates templates) {
+
+    /** The offers whose claims all have to go. */
+    List<Offer> outdated() {
+        return missingIn(after, before);
+    }
+
+    /** The offers that have to be rendered as a whole. */
+    List<Offer> fresh() {
+        return missingIn(before, after);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the usual command changes nothing, and must not compare all offers
+    private List<Offer> missingIn(Catalog other, Catalog catalog) {
+        return other == catalog
+                ? List.of()
+                : catalog.offers().values().stream()
+                        .filter(offer -> !offer.equals(other.offers().get(offer.id()))
+                                || templates.of(offer).isPresent()
+                                        != templatesBefore.of(offer).isPresent())
+                        .toList();
+    }
+
+    boolean changesRole(Definition definition) {
+        Definition earlier = before.definitions().get(definition.name());
+        return earlier == null || !earlier.role().equals(definition.role());
+    }
+
+    /** Refuses the faults that are new. */
+    void requireValid() {
+        List<Violation> violations = new ArrayList<>();
+        templates.faults().forEach((service, fault) -> {
+            if (!templatesBefore.faults().containsKey(service)
+                    || !Objects.equals(
+                            before.definitions().get(service),
+                            after.definitions().get(service))) {
+                violations.add(ofTemplate(service, fault));
+            }
+        });
+        List<RuleOrder.Name> cycle = templates.order().cycle();
+        if (!cycle.isEmpty() && !cycle.equals(templatesBefore.order().cycle())) {
+            RuleOrder.Name first = cycle.getFirst();
+            violations.add(ofTemplate(
+                    first.service(),
+                    "line " + first.line() + ": rules feed each other in a circle: "
+                            + Stream.concat(cycle.stream().skip(1), Stream.of(first))
+                                    .map(next -> " reads the output of " + next)
+                                    .collect(Collectors.joining(", which", first.toString(), ""))));
+        }
+        if (!violations.isEmpty()) {
+            throw new Failure.Invalid(TargetId.SYSTEM, violations).asException();
+        }
+    }
+
+    private Violation ofTemplate(String service, String message) {
+        Path path = requireNonNull(after.definitions().get(service)).entry().child("template");
+        return new Violation(path, Refusals.RULE, null, message, null);
+    }
+
+    /** An offer ends only when its instances are gone, so that nothing is deleted that no user removed. */
+    void requireNoInstancesLeft(Workspace workspace) {
+        var inputs = new Inputs(workspace::afterOperations);
+        for (Offer offer : outdated()) {
+            Template template = templatesBefore.of(offer).orElse(null);
+            if (template != null && !goesOn(offer, template)) {
+                inputs.entries(offer.home().id(), template.instances(), Prefix.ALL).stream()
+                        .findFirst()
+                        .ifPresent(entry -> {
+                            throw new RenderException(
+                                    new InstanceScope(offer, template, inputs, entry).name(),
+                                    "would be left without its service "
+                                            + offer.definition().name() + " or its target;"
+                                            + " delete the instances first, and detach them before that to keep their values");
+                        });
+            }
+        }
+    }
+
+    private boolean goesOn(Offer offer, Template earlier) {
+        return after.offers().containsKey(offer.id())
+                && templates
+                        .of(offer)
+                        .filter(next -> next.instances().equals(earlier.instances())
+                                || !next.header()
+                                        .model()
+                                        .equals(earlier.header().model()))
+                        .isPresent();
+    }
+}

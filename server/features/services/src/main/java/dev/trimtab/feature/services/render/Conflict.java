@@ -1,0 +1,25 @@
+package dev.trimtab.feature.services.render;
+
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.model.Path;
+import java.util.Optional;
+
+/** Why a claim cannot be met. */
+sealed interface Conflict {
+    Claim claim();
+
+    /** Another claim of the same priority wants another value, or another place in an ordered list. */
+    record WithService(Slot slot, Claim claim, Claim other) implements Conflict {}
+
+    record WithPerson(Slot slot, Claim claim, String value) implements Conflict {}
+
+    /** @param owner of the node in the other case; empty for a person */
+    record OtherCase(Claim claim, Path other, Optional<Claim> owner) implements Conflict {}
+
+    record MissingParent(Claim claim, Path parent) implements Conflict {}
+
+    /** A {@code when} of the target's model does not let the node exist. */
+    record NotApplicable(Claim claim) implements Conflict {}
+
+    record Reordered(Claim claim) implements Conflict {}
+}

@@ -1,0 +1,81 @@
+package dev.trimtab.feature.services.render;
+
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.candidate.Renderer;
+import dev.trimtab.core.candidate.TargetDraft;
+import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * What a command itself does to a target, before services add their output.
+ *
+ * @param before equal to {@code after} if the target is new or is migrated
+ * @param written whether the command names a node
+ */
+record HandChange(
+        Command command,
+        LoadedModel model,
+        NormalizedNode before,
+        NormalizedNode after,
+        List<Edit> edits,
+        List<Path> namedPaths,
+        Predicate<YangInstanceIdentifier> written,
+        boolean isMigration) {
+
+    static HandChange of(Workspace workspace, TargetId target) {
+        TargetDraft draft = workspace.draft(target);
+        Renderer.Configuration after = draft.after();
+        Renderer.Configuration before = workspace.before(target).orElse(after);
+        boolean isMigration = !before.served().equals(after.served());
+        return new HandChange(
+                workspace.command(),
+                after.served().model(),
+                isMigration ? after.root() : before.root(),
+                after.root(),
+                draft.edits(),
+                draft.namedPaths(),
+                draft.written(),
+                isMigration);
+    }
+
+    /** Git's files and the server's own undos speak only of people's values. What they delete stays while a service claims it. */
+    boolean withdraws() {
+        return command.source() == Source.GIT || command.undo() == Command.Undo.AUTOMATIC;
+    }
+
+    /** What a file in Git has is a person's claim. A client that writes back what it has read claims nothing. */
+    boolean claims(Slot slot) {
+        return command.source() == Source.GIT && written.test(slot.at().id());
+    }
+
+    /** An undo writes only what people had. */
+    boolean bringsBack(Slot slot) {
+        return command.isUndo()
+                && slot.valueIn(after) != null
+                && !Objects.equals(slot.valueIn(after), slot.valueIn(before));
+    }
+
+    /** Whether it ends the override of the nodes that it names. */
+    boolean restores() {
+        return command.source() == Source.SERVICE;
+    }
+
+    /** Where it may concern claims. */
+    Stream<Path> places() {
+        if (isMigration) {
+            return Stream.of(Path.ROOT);
+        }
+        boolean byName = restores() || command.source() == Source.GIT;
+        return Stream.concat(edits.stream().map(Edit::path), byName ? namedPaths.stream() : Stream.empty());
+    }
+}

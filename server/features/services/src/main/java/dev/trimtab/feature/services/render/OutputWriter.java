@@ -1,0 +1,153 @@
+package dev.trimtab.feature.services.render;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
+
+/** Carries a {@link Resolution} out in a tree. It reads before it writes, because reading a draft applies all that is pending there. */
+final class OutputWriter implements Consumer<TreeDraft> {
+    /** Of the last run. */
+    final List<Conflict> conflicts = new ArrayList<>();
+
+    /** The released entries that stay, because a person has a value in them. Of the last run. */
+    final List<Path> inUse = new ArrayList<>();
+
+    private final LoadedModel model;
+    private final Resolution resolution;
+
+    OutputWriter(LoadedModel model, Resolution resolution) {
+        this.model = model;
+        this.resolution = resolution;
+    }
+
+    boolean hasWork() {
+        return !(resolution.released.isEmpty() && resolution.writes.isEmpty() && resolution.ordered.isEmpty());
+    }
+
+    @Override
+    public void accept(TreeDraft draft) {
+        conflicts.clear();
+        inUse.clear();
+        resolution.released.reversed().forEach(slot -> delete(draft, slot));
+        resolution.writes.forEach((slot, claim) -> checkCases(draft, slot, claim));
+        ListMultimap<Instance, Object> values = LinkedListMultimap.create();
+        resolution.writes.forEach((slot, claim) -> {
+            SchemaNode schema = slot.at().schema();
+            switch (schema.kind()) {
+                case LEAF ->
+                    TreeEdits.putLeaf(draft, model, slot.at(), schema.type().parse(claim.value()));
+                case LEAF_LIST ->
+                    values.put(
+                            slot.list(), schema.type().parse(slot.key().value().orElseThrow()));
+                default -> TreeEdits.create(draft, model, slot.at());
+            }
+        });
+        values.asMap()
+                .forEach((at, added) -> TreeEdits.merge(
+                        draft, model, at, LeafLists.node(at.schema(), added), TreeEdits.LeafLists.APPEND));
+        Map<Instance, NormalizedNode> lists = new LinkedHashMap<>();
+        resolution.ordered.keySet().forEach(at -> draft.read(at.id()).ifPresent(list -> lists.put(at, list)));
+        lists.forEach((at, list) -> sort(draft, at, List.copyOf(((NormalizedNodeContainer<?>) list).body())));
+    }
+
+    private void delete(TreeDraft draft, Slot slot) {
+        boolean hasContent = slot.hasChildren()
+                && draft.read(slot.at().id())
+                        .filter(node -> ((DataContainerNode) node).size()
+                                > slot.at().schema().keys().size())
+                        .isPresent();
+        if (hasContent) {
+            inUse.add(slot.at().path());
+        } else {
+            TreeEdits.delete(draft, slot.at());
+        }
+    }
+
+    /** Writing a node deletes the other cases of the choices on its way. */
+    private void checkCases(TreeDraft draft, Slot slot, Claim claim) {
+        Path path = slot.at().path();
+        for (SchemaNode node = slot.at().schema(); !path.isRoot(); node = requireNonNull(node.parent())) {
+            path = path.parent();
+            for (SchemaNode sibling : inOtherCases(node)) {
+                Instance other = PathResolver.logged(model, path.child(PathResolver.pathName(sibling)));
+                Optional<Claim> owner = resolution.claims().within(other.path()).findFirst();
+                if (owner.isPresent() || draft.read(other.id()).isPresent()) {
+                    conflicts.add(new Conflict.OtherCase(claim, other.path(), owner));
+                }
+            }
+        }
+    }
+
+    private static List<SchemaNode> inOtherCases(SchemaNode node) {
+        return node.choices().stream()
+                .flatMap(own -> requireNonNull(node.parent()).children().stream()
+                        .filter(sibling -> sibling.choices().stream()
+                                .anyMatch(other -> other.choice().equals(own.choice())
+                                        && !other.caseName().equals(own.caseName()))))
+                .toList();
+    }
+
+    /** Sorts the members that only services own among the places that they have. People's members stay where they are. */
+    private void sort(TreeDraft draft, Instance list, List<NormalizedNode> members) {
+        String parent = NodeKey.of(list.path()).parent();
+        Map<Integer, Claim> owned = new LinkedHashMap<>();
+        for (int i = 0; i < members.size(); i++) {
+            NodeKey key = NodeKey.ofMember(parent, list.schema(), members.get(i));
+            if (resolution.claims().isOfServicesAlone(key)) {
+                owned.put(i, requireNonNull(resolution.claims().winner(key)));
+            }
+        }
+        List<Integer> places = List.copyOf(owned.keySet());
+        List<Integer> sorted = owned.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(Claim::value).thenComparing(Claim::node)))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (sorted.equals(places)) {
+            return;
+        }
+        if (!resolution.ordered.getOrDefault(list, false)) {
+            conflicts.add(new Conflict.Reordered(owned.values().iterator().next()));
+            return;
+        }
+        List<NormalizedNode> result = new ArrayList<>(members);
+        for (int i = 0; i < places.size(); i++) {
+            result.set(places.get(i), members.get(sorted.get(i)));
+        }
+        draft.write(list.id(), node(list.schema(), result));
+    }
+
+    private static NormalizedNode node(SchemaNode list, List<NormalizedNode> members) {
+        return list.kind() == SchemaNode.Kind.LEAF_LIST
+                ? LeafLists.node(
+                        list, members.stream().map(NormalizedNode::body).toList())
+                : ImmutableNodes.newUserMapBuilder()
+                        .withNodeIdentifier(list.id())
+                        .withValue(
+                                members.stream().map(MapEntryNode.class::cast).toList())
+                        .build();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.trimtab.feature.services.render;
+
+import com.google.common.base.Ascii;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Words the refusals of one command, and leaves out what its principal may not read. */
+record Refusals(Command command, Authorizer authorizer) {
+    static final String RULE = "service";
+
+    FailureException of(ServiceInstance instance, String message) {
+        return mayRead(instance)
+                ? at(instance, message)
+                : new Failure.FailedPrecondition("the change breaks " + name(instance) + "; an administrator sees why")
+                        .asException();
+    }
+
+    private static FailureException at(ServiceInstance instance, String message) {
+        return new Failure.Invalid(
+                        instance.target(), List.of(new Violation(instance.path(), RULE, null, message, null)))
+                .asException();
+    }
+
+    FailureException of(TargetId target, Conflict conflict) {
+        Claim own = conflict.claim();
+        String place = place(target, own.node().path());
+        String message = switch (conflict) {
+            case Conflict.WithService(Slot slot, var _, Claim other) ->
+                "conflict at " + place + ": " + owner(own) + " wants " + value(target, slot, own.value(), "one")
+                        + ", and " + owner(other) + " wants " + value(target, slot, other.value(), "another");
+            case Conflict.WithPerson(Slot slot, var _, String value) ->
+                "conflict at " + place + ": " + owner(own) + " wants " + value(target, slot, own.value(), "one")
+                        + ", and a person has set " + value(target, slot, value, "another")
+                        + "; change or delete that value in the same transaction, or adopt it while both agree";
+            case Conflict.OtherCase(var _, Path other, Optional<Claim> by) ->
+                "conflict at " + place + ": " + owner(own) + " wants it, and "
+                        + by.map(this::owner).orElse("a person") + " has " + place(target, other)
+                        + " in another case of the same choice";
+            case Conflict.MissingParent(var _, Path parent) ->
+                owner(own) + " needs " + place(target, parent) + ", which would not exist";
+            case Conflict.NotApplicable _ -> owner(own) + " wants " + place + ", whose 'when' would be false";
+            case Conflict.Reordered _ -> owner(own) + " decides the order of " + place + "; change the instance";
+        };
+        Stream<Claim> both =
+                conflict instanceof Conflict.WithService two ? Stream.of(own, two.other()) : Stream.of(own);
+        return both.map(claim -> claim.by().instance())
+                .filter(this::mayRead)
+                .max(Comparator.comparing(this::isWritten))
+                .map(instance -> at(instance, message))
+                .orElseGet(() -> new Failure.FailedPrecondition(message).asException());
+    }
+
+    private boolean isWritten(ServiceInstance instance) {
+        Path path = instance.path();
+        return command.operations().stream()
+                .anyMatch(one -> one.target().equals(instance.target()) && path.contains(one.path()));
+    }
+
+    /** Otherwise an enterprise could take over what the operator has on a shared target, or leave values there for good. */
+    void requireMayTransfer(TargetId target, Claim claim) {
+        Path path = claim.node().path();
+        if (command.undo() != Command.Undo.AUTOMATIC
+                && Check.RIGHTS.appliesTo(command.source())
+                && !authorizer.decide(command.principal(), Action.WRITE, target).allows(path)) {
+            throw new Failure.Denied(command.principal().subject() + " may not change " + place(target, path) + ", so "
+                            + name(claim.by().instance()) + " cannot adopt or detach it")
+                    .asException();
+        }
+    }
+
+    /** Says which instance the first violation of a target comes from, if one does. */
+    void requireValid(TargetId target, List<Violation> violations, Claims claims, List<Path> inUse) {
+        if (violations.isEmpty() || !mayRead(target, violations.getFirst().path())) {
+            return;
+        }
+        Path path = violations.getFirst().path();
+        inUse.stream()
+                .filter(entry -> entry.contains(path))
+                .findFirst()
+                .map(entry -> new Violation(
+                        entry,
+                        RULE,
+                        null,
+                        "stays without its service, because it has values that a person or a loop has set;"
+                                + " delete those first, or detach the instance",
+                        null))
+                .or(() -> Stream.iterate(path, at -> !at.isRoot(), Path::parent)
+                        .flatMap(at -> Stream.ofNullable(claims.winner(NodeKey.of(at))))
+                        .findFirst()
+                        .map(claim ->
+                                new Violation(claim.node().path(), RULE, null, "is made by " + owner(claim), null)))
+                .ifPresent(cause -> {
+                    throw new Failure.Invalid(
+                                    target,
+                                    Stream.concat(violations.stream(), Stream.of(cause))
+                                            .toList())
+                            .asException();
+                });
+    }
+
+    String place(TargetId target, Path path) {
+        return mayRead(target, path) ? path + " of target " + target : "a place that you may not see";
+    }
+
+    private String value(TargetId target, Slot slot, String value, String which) {
+        if (!slot.isLeaf()) {
+            return which + " position";
+        }
+        return mayRead(target, slot.at().path()) && !slot.at().schema().isSecret()
+                ? "'" + Ascii.truncate(value, 80, "...") + "'"
+                : which + " value";
+    }
+
+    private String owner(Claim claim) {
+        ServiceInstance instance = claim.by().instance();
+        return name(instance) + (mayRead(instance) ? " (rule '" + claim.by().rule() + "')" : "");
+    }
+
+    private String name(ServiceInstance instance) {
+        return instance.describe(command.principal(), authorizer);
+    }
+
+    private boolean mayRead(ServiceInstance instance) {
+        return instance.isVisibleTo(command.principal(), authorizer);
+    }
+
+    private boolean mayRead(TargetId target, Path path) {
+        return authorizer.decide(command.principal(), Action.READ, target).access(path) != PolicyDecision.Access.NONE;
+    }
+}

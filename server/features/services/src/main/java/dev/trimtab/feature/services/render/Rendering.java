@@ -1,0 +1,240 @@
+package dev.trimtab.feature.services.render;
+
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.candidate.Rendered;
+import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.memory.WorkingMemory;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.feature.services.catalog.Definition;
+import dev.trimtab.feature.services.catalog.Offer;
+import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.model.TargetId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Renders one command. An outdated rule runs twice: on its earlier inputs, which gives the claims to drop, and on the present ones.
+ * The values that this changes may outdate the rules of higher levels. Not thread-safe.
+ */
+final class Rendering {
+    static final int NEW_CLAIMS_MAX = 1_000_000;
+
+    private static final int ROUNDS_MAX = 100;
+
+    /** What a new claim takes while its command is built, without its texts. */
+    private static final int CLAIM_BYTES = 1000;
+
+    private final Workspace workspace;
+    private final CatalogChange change;
+    private final Refusals refusals;
+    private final RoleCheck roles;
+    private final Inputs before;
+    private final Schedule schedule;
+    private final Map<TargetId, TargetOutput> outputs = new TreeMap<>();
+    private final Map<TargetId, List<Edit>> scheduled = new HashMap<>();
+    private final Set<TargetId> referable = new HashSet<>();
+    private int newClaims;
+    private long newBytes;
+
+    Rendering(Workspace workspace, CatalogChange change, Authorizer authorizer) {
+        this.workspace = workspace;
+        this.change = change;
+        this.refusals = new Refusals(workspace.command(), authorizer);
+        this.roles = new RoleCheck(authorizer, refusals, workspace.command().undo() != Command.Undo.AUTOMATIC);
+        this.before = new Inputs(workspace::before);
+        this.schedule = new Schedule(change.after(), change.templates(), before);
+    }
+
+    Map<TargetId, Rendered> run(PresetRecords records) {
+        try {
+            change.requireNoInstancesLeft(workspace);
+            Multimaps.index(allocations(true), Operation::target)
+                    .asMap()
+                    .forEach((target, all) -> workspace.draft(target).allocate(List.copyOf(all)));
+            if (workspace.drafted().stream().anyMatch(this::hasInvalidInstances)) {
+                return Map.of(); // validation refuses the command, and says it better
+            }
+            renderAll();
+            requireAllocated();
+        } catch (RenderException e) {
+            throw refusals.of(e.instance(), String.valueOf(e.getMessage()));
+        }
+        Map<TargetId, Rendered> rendered = new HashMap<>();
+        outputs.forEach((target, output) ->
+                output.finish(refusals, records, referable).ifPresent(result -> rendered.put(target, result)));
+        return rendered;
+    }
+
+    /** Where services write too, their output may still make the target valid. */
+    private boolean hasInvalidInstances(TargetId target) {
+        List<Offer> offers = change.after().byTarget().get(target);
+        return !workspace.draft(target).violations().isEmpty()
+                && !offers.isEmpty()
+                && offers.stream().noneMatch(offer -> offer.reachable().containsKey(target));
+    }
+
+    private List<Operation> allocations(boolean checksNew) {
+        var after = new Inputs(workspace.after());
+        Map<Offer.Id, List<Operation>> found = new LinkedHashMap<>();
+        for (Offer offer : change.fresh()) {
+            change.templates()
+                    .of(offer)
+                    .ifPresent(template -> found.put(
+                            offer.id(),
+                            new Allocating(offer, template, before, after)
+                                    .of(
+                                            List.of(Instance.root(
+                                                    template.models().getFirst().model())),
+                                            false)));
+        }
+        for (TargetId target : workspace.drafted()) {
+            for (Offer offer : change.after().byTarget().get(target)) {
+                change.templates()
+                        .of(offer)
+                        .filter(template -> offer.home().id().equals(target)
+                                && !template.pools().isEmpty())
+                        .ifPresent(template -> found.computeIfAbsent(
+                                offer.id(),
+                                _ -> new Allocating(offer, template, before, after)
+                                        .of(
+                                                nodes(
+                                                        target,
+                                                        workspace.draft(target).edits()),
+                                                checksNew
+                                                        && !workspace.command().isUndo())));
+            }
+        }
+        return found.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** In an instance that another service makes, an allocated value would have no owner. */
+    private void requireAllocated() {
+        allocations(false).stream().findFirst().ifPresent(missing -> {
+            throw new Failure.FailedPrecondition(
+                            refusals.place(missing.target(), missing.path())
+                                    + " has no value; a service that makes an instance must set the leaves that are otherwise allocated")
+                    .asException();
+        });
+    }
+
+    private void renderAll() {
+        workspace.drafted().forEach(this::output);
+        for (Offer offer : change.outdated()) {
+            change.templatesBefore()
+                    .of(offer)
+                    .ifPresent(template -> ServiceRenderer.forEachClaim(
+                            offer,
+                            template,
+                            before,
+                            (target, claim) -> output(target).remove(claim)));
+        }
+        change.fresh()
+                .forEach(offer -> change.templates().of(offer).ifPresent(template -> schedule.addAll(offer, template)));
+        scheduleReaders();
+        for (int round = 0; round == 0 || !schedule.next().isEmpty(); round++) {
+            if (round == ROUNDS_MAX) {
+                throw new Failure.FailedPrecondition("rules feed each other more than " + ROUNDS_MAX + " levels deep")
+                        .asException();
+            }
+            var now = new Inputs(workspace.after());
+            schedule.next().forEach(job -> render(job, now));
+            Map<ServiceInstance, Boolean> detached = new HashMap<>();
+            outputs.values()
+                    .forEach(output -> output.apply(
+                            instance -> detached.computeIfAbsent(instance, _ -> isDetached(instance, now))));
+            scheduleReaders();
+        }
+    }
+
+    private TargetOutput output(TargetId target) {
+        return outputs.computeIfAbsent(target, _ -> new TargetOutput(workspace, target));
+    }
+
+    private void scheduleReaders() {
+        for (TargetId target : workspace.drafted()) {
+            List<Edit> edits = workspace.draft(target).edits();
+            List<Edit> known = Objects.requireNonNullElse(scheduled.put(target, edits), List.of());
+            if (!known.equals(edits)) {
+                schedule.addReaders(
+                        target, nodes(target, Sets.symmetricDifference(new HashSet<>(known), new HashSet<>(edits))));
+            }
+        }
+    }
+
+    private List<Instance> nodes(TargetId target, Collection<Edit> edits) {
+        LoadedModel model = workspace.draft(target).model();
+        return edits.stream()
+                .map(edit -> PathResolver.logged(model, edit.path()))
+                .toList();
+    }
+
+    private void render(Schedule.Job job, Inputs now) {
+        if (job.renderedFrom != null) {
+            job.runs(job.renderedFrom)
+                    .forEach(run -> run.claimsIfAny()
+                            .forEach((target, claim) -> output(target).remove(claim)));
+        }
+        Definition definition = job.offer.definition();
+        boolean hasOtherRole = change.changesRole(definition);
+        job.runs(now)
+                .forEach(run -> run.claims().forEach((target, claim) -> {
+                    boolean isNew = output(target).add(claim);
+                    if (isNew || hasOtherRole) {
+                        roles.requireMayRead(definition, job.rule, run.scope(), now);
+                        roles.requireMayWrite(definition, target, claim);
+                    }
+                    if (isNew) {
+                        count(claim);
+                    }
+                }));
+        referable.addAll(job.offer.reachable().keySet());
+        job.renderedFrom = now;
+        job.outdated.clear();
+    }
+
+    private void count(Claim claim) {
+        if (++newClaims > NEW_CLAIMS_MAX) {
+            throw new RenderException(
+                    claim.by().instance(),
+                    "services make more than " + NEW_CLAIMS_MAX + " new values in one transaction");
+        }
+        NodeKey node = claim.node();
+        newBytes += CLAIM_BYTES
+                + (long) WorkingMemory.COPIES
+                        * (claim.value().length() + node.name().length())
+                + node.parent().length();
+        WorkingMemory.current().need(newBytes);
+    }
+
+    private boolean isDetached(ServiceInstance instance, Inputs now) {
+        Offer offer = change.after().offers().get(new Offer.Id(instance.service(), instance.target()));
+        Template template = offer == null ? null : change.templates().of(offer).orElse(null);
+        return template != null
+                && Slot.of(template.models().getFirst().model(), NodeKey.of(instance.path())).stream()
+                        .flatMap(slot -> now
+                                .entries(
+                                        instance.target(),
+                                        template.instances(),
+                                        Prefix.of(slot.at(), Integer.MAX_VALUE))
+                                .stream())
+                        .anyMatch(entry -> template.controls().modeOf(entry).equals("detached"));
+    }
+}

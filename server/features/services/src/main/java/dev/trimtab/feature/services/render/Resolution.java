@@ -1,0 +1,156 @@
+package dev.trimtab.feature.services.render;
+
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
+
+/** Decides, node by node, what the claims of services and the values of people come to in one target. */
+final class Resolution {
+    /** The nodes to write, parents first, each with the claim that decides. */
+    final Map<Slot, Claim> writes = new LinkedHashMap<>();
+
+    /** The nodes that nobody owns any more, parents first. */
+    final List<Slot> released = new ArrayList<>();
+
+    /** The ordered lists to look at, each with whether services may sort it. Otherwise it has to be sorted already. */
+    final Map<Instance, Boolean> ordered = new LinkedHashMap<>();
+
+    final List<Conflict> conflicts = new ArrayList<>();
+    final List<Claim> overwritten = new ArrayList<>();
+
+    /** The claims that adopt a person's value, or hand theirs to people. */
+    final List<Claim> transferred = new ArrayList<>();
+
+    private final HandChange hand;
+    private final Claims before;
+    private final Set<NodeKey> detached;
+    private Claims after;
+
+    /** @param detached the nodes whose values an instance leaves to people */
+    Resolution(HandChange hand, Claims before, Claims after, Set<NodeKey> detached) {
+        this.hand = hand;
+        this.before = before;
+        this.after = after;
+        this.detached = detached;
+    }
+
+    Claims claims() {
+        return after;
+    }
+
+    /** Parents must come before their children. */
+    void decide(NodeKey key) {
+        Claim old = before.winner(key);
+        Claim winner = after.winner(key);
+        Optional<Slot> slot = Slot.of(hand.model(), key);
+        if (winner != null) {
+            slot.ifPresent(found -> meet(found, old, winner));
+        } else if (old != null) {
+            after = after.withPreset(key, false).withOverridden(key, false);
+            slot.ifPresent(found -> release(found, old));
+        }
+    }
+
+    private void release(Slot slot, Claim old) {
+        String value = slot.valueIn(hand.after());
+        if (value != null && !isPreset(slot, old) && value.equals(slot.valueIn(hand.before()))) {
+            released.add(slot);
+            after.within(slot.key())
+                    .findFirst()
+                    .ifPresent(below -> conflicts.add(
+                            new Conflict.MissingParent(below, slot.at().path())));
+        }
+    }
+
+    /** Whether a person has a share in a node that was claimed before. An adopted one loses that when its instance lets go of it. */
+    private boolean isPreset(Slot slot, Claim old) {
+        NodeKey key = slot.key();
+        if (detached.contains(key) && before.isOfServicesAlone(key)) {
+            transferred.add(old);
+            return true;
+        }
+        return hand.claims(slot)
+                || (hand.bringsBack(slot) && !before.overridden().contains(key))
+                || (before.preset().contains(key)
+                        && (!old.by().adopts() || hand.command().isUndoForAdapters() || keepsDeciding(old)));
+    }
+
+    private boolean keepsDeciding(Claim old) {
+        Claim winner = after.winner(old.node());
+        return winner != null
+                && (winner.by().adopts()
+                        || after.on(old.node())
+                                .anyMatch(claim -> !claim.by().adopts()
+                                        && claim.by().instance().equals(old.by().instance())));
+    }
+
+    private void meet(Slot slot, @Nullable Claim old, Claim winner) {
+        NodeKey key = slot.key();
+        String value = slot.valueIn(hand.after());
+        boolean isPreset = old == null ? value != null : isPreset(slot, old);
+        after = after.withPreset(key, isPreset).withOverridden(key, false);
+        after.rival(winner).ifPresent(other -> conflicts.add(new Conflict.WithService(slot, winner, other)));
+        if (isPreset && winner.by().adopts() && (old == null || !old.by().adopts())) {
+            transferred.add(winner);
+        }
+        if (slot.at().schema().orderedByUser()) {
+            ordered.merge(slot.list(), !winner.equals(old) || hand.withdraws() || hand.restores(), Boolean::logicalOr);
+        }
+        if (!slot.valueFor(winner).equals(value)) {
+            settleDifference(slot, value, old, winner);
+        }
+    }
+
+    /** The target does not have what the winner wants. */
+    private void settleDifference(Slot slot, @Nullable String value, @Nullable Claim old, Claim winner) {
+        NodeKey key = slot.key();
+        boolean isPreset = after.preset().contains(key);
+        boolean isAdopted = old != null && (old.by().adopts() || winner.by().adopts()) && !detached.contains(key);
+        if (old != null && !Objects.equals(value, slot.valueIn(hand.before()))) {
+            if (value == null && (hand.withdraws() || (isPreset && !old.value().equals(winner.value())))) {
+                after = after.withPreset(key, false);
+                write(slot, winner);
+            } else {
+                overwritten.add(winner);
+                after = after.withOverridden(key, true);
+            }
+        } else if (before.overridden().contains(key) && !hand.restores()) {
+            after = after.withOverridden(key, true);
+        } else if (value != null
+                && isPreset
+                && !isAdopted
+                && !before.overridden().contains(key)) {
+            conflicts.add(new Conflict.WithPerson(slot, winner, value));
+        } else {
+            write(slot, winner);
+        }
+    }
+
+    private void write(Slot slot, Claim winner) {
+        Path holder = slot.holder();
+        NodeKey above = NodeKey.of(holder);
+        if (after.overridden().contains(above)) {
+            after = after.withOverridden(slot.key(), true);
+        } else if (after.winner(above) != null
+                || NormalizedNodes.findNode(
+                                hand.after(),
+                                PathResolver.logged(hand.model(), holder).id())
+                        .isPresent()) {
+            writes.put(slot, winner);
+        } else {
+            conflicts.add(new Conflict.MissingParent(winner, holder));
+        }
+    }
+}

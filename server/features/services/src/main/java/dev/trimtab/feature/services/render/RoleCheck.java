@@ -1,0 +1,55 @@
+package dev.trimtab.feature.services.render;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.feature.services.catalog.Definition;
+import dev.trimtab.feature.services.template.Rule;
+import dev.trimtab.model.TargetId;
+import java.util.Set;
+
+/** Keeps what a template reads and writes within the role of its definition. What an instance has already may stay, and may always go. */
+record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
+
+    void requireMayWrite(Definition definition, TargetId target, Claim claim) {
+        if (!applies) {
+            return;
+        }
+        PolicyDecision decision = authorizer.decide(definition.principal(), Action.WRITE, target);
+        if (!decision.isEverything() && decision.access(claim.node().path()) == PolicyDecision.Access.NONE) {
+            throw refusal(
+                    definition,
+                    claim.by().instance(),
+                    "write " + refusals.place(target, claim.node().path()));
+        }
+    }
+
+    void requireMayRead(Definition definition, Rule rule, InstanceScope scope, Inputs inputs) {
+        for (TargetId target : applies ? scope.read() : Set.<TargetId>of()) {
+            SchemaNode root = inputs.root(target).schema().node();
+            for (Rule.Read read : rule.reads()) {
+                SchemaNode node = read.node();
+                Action action = node.isSecret() ? Action.REVEAL : Action.READ;
+                if (node.root().equals(root)
+                        && !isReadable(node, authorizer.decide(definition.principal(), action, target))) {
+                    throw refusal(definition, scope.name(), "read " + refusals.place(target, node.path()));
+                }
+            }
+        }
+    }
+
+    /** An expression may look at any entry, so the role needs a leaf in all of them. */
+    private static boolean isReadable(SchemaNode node, PolicyDecision decision) {
+        return node.children().isEmpty() && !node.isKey()
+                ? decision.allows(node.path())
+                : decision.access(node.isKey() ? node.path().parent() : node.path()) != PolicyDecision.Access.NONE;
+    }
+
+    private static RenderException refusal(Definition definition, ServiceInstance instance, String what) {
+        return new RenderException(
+                instance, "the role '" + definition.role() + "' of service " + definition.name() + " may not " + what);
+    }
+}

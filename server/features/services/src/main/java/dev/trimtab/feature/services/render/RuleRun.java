@@ -1,0 +1,133 @@
+package dev.trimtab.feature.services.render;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.primitives.Ints;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.engine.xpath.EvaluationException;
+import dev.trimtab.engine.xpath.XNode;
+import dev.trimtab.feature.services.catalog.Offer;
+import dev.trimtab.feature.services.template.Controls;
+import dev.trimtab.feature.services.template.Rule;
+import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.feature.services.template.Text;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one rule for one entry of its anchor. The claims depend on the inputs and the offer alone. */
+final class RuleRun {
+    /** Bounds both the passes through loops and the claims of one run. */
+    static final int SIZE_MAX = 100_000;
+
+    private final Rule rule;
+    private final Controls controls;
+    private final XNode anchor;
+    private final InstanceScope scope;
+    private final ListMultimap<TargetId, Claim> claims = ArrayListMultimap.create();
+    private int passes;
+
+    RuleRun(Offer offer, Template template, Rule rule, Inputs inputs, XNode anchor) {
+        this.rule = rule;
+        this.controls = template.controls();
+        this.anchor = anchor;
+        this.scope = new InstanceScope(offer, template, inputs, anchor);
+    }
+
+    InstanceScope scope() {
+        return scope;
+    }
+
+    /** @throws RenderException if the instance does not fit the template */
+    ListMultimap<TargetId, Claim> claims() {
+        try {
+            if (controls.modeOf(scope.instance()).equals("active")) {
+                scope.bind(rule.variable(), anchor);
+                run(rule.steps(), anchor, scope.name().target());
+            }
+            return claims;
+        } catch (DocumentException e) {
+            throw fault(e.line(), e.reason());
+        } catch (EvaluationException e) {
+            throw fault(rule.line(), "an expression " + e.getMessage());
+        }
+    }
+
+    /** For stored instances. One that no longer renders claims nothing, and so blocks no change. */
+    ListMultimap<TargetId, Claim> claimsIfAny() {
+        try {
+            return claims();
+        } catch (RenderException _) {
+            return ImmutableListMultimap.of();
+        }
+    }
+
+    private RenderException fault(int line, String reason) {
+        return new RenderException(
+                scope.name(),
+                "rule '" + rule.name() + "' of service " + scope.name().service() + ", line " + line + ": " + reason);
+    }
+
+    private void run(List<Rule.Step> steps, XNode context, TargetId target) {
+        if (steps.isEmpty()) {
+            emit(context, target);
+            return;
+        }
+        List<Rule.Step> rest = steps.subList(1, steps.size());
+        switch (steps.getFirst()) {
+            case Rule.When(var condition) -> {
+                if (condition.holds(context, scope)) {
+                    run(rest, context, target);
+                }
+            }
+            case Rule.ForEach(String variable, var nodes) -> {
+                for (XNode node : nodes.nodes(context, scope)) {
+                    requireBounded(++passes, "passes through for-each");
+                    scope.bind(variable, node);
+                    run(rest, node, target);
+                }
+            }
+            case Rule.OnTargets(var selector, var name) -> {
+                for (TargetId selected : name == null
+                        ? scope.select(selector, selector.name(), scope.instance())
+                        : scope.select(selector, name, context)) {
+                    scope.bind(selector.alias(), selected);
+                    run(rest, context, selected);
+                }
+            }
+        }
+    }
+
+    private void requireBounded(int count, String what) {
+        if (count > SIZE_MAX) {
+            throw fault(rule.line(), "it makes more than " + SIZE_MAX + " " + what + " in one run");
+        }
+    }
+
+    private void emit(XNode context, TargetId target) {
+        String item = anchor.equals(scope.instance())
+                ? ""
+                : Inputs.path(anchor).toString().substring(scope.name().entry().length());
+        var by = new Claim.Claimant(
+                scope.name(),
+                rule.name(),
+                item,
+                number(rule.output().priority(), context),
+                controls.adopts(scope.instance()));
+        var filler = new ShapeFiller(context, scope, number(rule.output().order(), context), (node, value) -> {
+            claims.put(target, new Claim(node, value, by));
+            requireBounded(claims.size(), "values");
+        });
+        filler.fill("", rule.output().shapes());
+    }
+
+    private int number(@Nullable Text text, XNode context) {
+        return text == null
+                ? 0
+                : Optional.ofNullable(Ints.tryParse(text.require(context, scope)))
+                        .orElseThrow(() -> text.fault("is no integer of 32 bits"));
+    }
+}

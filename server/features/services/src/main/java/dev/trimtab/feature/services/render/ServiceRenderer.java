@@ -1,0 +1,141 @@
+package dev.trimtab.feature.services.render;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.candidate.Rendered;
+import dev.trimtab.core.candidate.Renderer;
+import dev.trimtab.core.candidate.TargetDraft;
+import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.xpath.XNode;
+import dev.trimtab.feature.services.catalog.Catalog;
+import dev.trimtab.feature.services.catalog.CatalogReader;
+import dev.trimtab.feature.services.catalog.Offer;
+import dev.trimtab.feature.services.catalog.Templates;
+import dev.trimtab.feature.services.template.Rule;
+import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Renders the services that {@code /system/services} defines. Thread-safe. */
+public final class ServiceRenderer implements Renderer {
+    private final CatalogReader catalogs;
+    private final Models models;
+    private final Authorizer authorizer;
+    private final PresetRecords records;
+
+    public ServiceRenderer(CatalogReader catalogs, Models models, Authorizer authorizer, RecordStore store) {
+        this.catalogs = catalogs;
+        this.models = models;
+        this.authorizer = authorizer;
+        this.records = new PresetRecords(store);
+    }
+
+    @Override
+    public boolean concerns(@Nullable NormalizedNode system, TargetId target) {
+        return catalogs.in(system).byTarget().containsKey(target);
+    }
+
+    @Override
+    public boolean isSame(@Nullable NormalizedNode system, @Nullable NormalizedNode other) {
+        return catalogs.in(system).offers().equals(catalogs.in(other).offers());
+    }
+
+    @Override
+    public Map<TargetId, Rendered> render(Workspace workspace) {
+        Catalog before =
+                catalogs.in(workspace.before(TargetId.SYSTEM).orElseThrow().root());
+        Catalog after = before;
+        if (workspace.isDrafted(TargetId.SYSTEM)) {
+            TargetDraft system = workspace.draft(TargetId.SYSTEM);
+            if (!system.violations().isEmpty()) {
+                return Map.of(); // only a preview gets here
+            }
+            after = catalogs.in(system.after().root());
+            if (!before.definitions().equals(after.definitions())) {
+                requireAdministrator(workspace.command());
+            } else if (before.offers().equals(after.offers())
+                    && workspace.models().removed().isEmpty()
+                    && workspace.drafted().stream().noneMatch(after.byTarget()::containsKey)) {
+                return Map.of();
+            }
+        }
+        var change = new CatalogChange(
+                before,
+                catalogs.compile(before, models::find),
+                after,
+                catalogs.compile(after, workspace.models()::find));
+        change.requireValid();
+        return new Rendering(workspace, change, authorizer).run(records);
+    }
+
+    /** A definition names a role, so whoever writes it has that role. */
+    private void requireAdministrator(Command command) {
+        if (Check.RIGHTS.appliesTo(command.source())
+                && !authorizer
+                        .decide(command.principal(), Action.ADMIN, TargetId.SYSTEM)
+                        .isEverything()) {
+            throw new Failure.Denied("only administrators define services").asException();
+        }
+    }
+
+    @Override
+    public Map<TargetId, Claims> renderAll(Function<TargetId, Optional<Configuration>> committed) {
+        Catalog catalog =
+                catalogs.in(committed.apply(TargetId.SYSTEM).orElseThrow().root());
+        Templates templates = catalogs.compile(catalog, models::find);
+        var inputs = new Inputs(committed);
+        Map<TargetId, Claims> all = new HashMap<>();
+        for (Offer offer : catalog.offers().values()) {
+            templates
+                    .of(offer)
+                    .ifPresent(template -> forEachClaim(
+                            offer,
+                            template,
+                            inputs,
+                            (target, claim) -> all.put(
+                                    target,
+                                    all.getOrDefault(target, Claims.NONE).with(claim))));
+        }
+        all.replaceAll((target, claims) ->
+                withMarks(target, claims, committed.apply(target).orElseThrow()));
+        return all;
+    }
+
+    /** All claims of an offer's stored instances. */
+    static void forEachClaim(Offer offer, Template template, Inputs inputs, BiConsumer<TargetId, Claim> action) {
+        for (Rule rule : template.rules()) {
+            for (XNode anchor : inputs.entries(offer.home().id(), rule.anchor(), Prefix.ALL)) {
+                new RuleRun(offer, template, rule, inputs, anchor).claimsIfAny().forEach(action);
+            }
+        }
+    }
+
+    /** A node that is not as it is claimed was overridden. */
+    private Claims withMarks(TargetId target, Claims rendered, Configuration configuration) {
+        Claims claims = rendered;
+        for (NodeKey node : records.of(target)) {
+            claims = claims.withPreset(node, true);
+        }
+        for (Claim winner : rendered.within(Path.ROOT).toList()) {
+            Slot slot = Slot.of(configuration.served().model(), winner.node()).orElseThrow();
+            claims = claims.withOverridden(
+                    winner.node(), !slot.valueFor(winner).equals(slot.valueIn(configuration.root())));
+        }
+        return claims;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.trimtab.feature.services.render;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.type.InvalidValueException;
+import dev.trimtab.model.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
+
+/** A node that can be claimed, in the model of its target. */
+record Slot(NodeKey key, Instance at) {
+
+    /** Empty if the model has no such node, as after a migration. */
+    static Optional<Slot> of(LoadedModel model, NodeKey key) {
+        try {
+            Instance at = PathResolver.logged(model, key.path());
+            return Optional.of(
+                    new Slot(key, key.value().map(value -> valueOf(at, value)).orElse(at)));
+        } catch (FailureException | InvalidValueException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Instance valueOf(Instance leafList, String value) {
+        SchemaNode schema = leafList.schema();
+        return new Instance(
+                leafList.path(),
+                schema,
+                leafList.id()
+                        .node(new NodeWithValue<>(schema.qname(), schema.type().parse(value))));
+    }
+
+    boolean isLeaf() {
+        return at.schema().kind() == SchemaNode.Kind.LEAF;
+    }
+
+    boolean hasChildren() {
+        return !isLeaf() && at.schema().kind() != SchemaNode.Kind.LEAF_LIST;
+    }
+
+    /** A leaf's value, the empty text for any other node, and null if it is not there. */
+    @Nullable String valueIn(NormalizedNode root) {
+        return NormalizedNodes.findNode(root, at.id())
+                .map(node -> isLeaf() ? at.schema().type().canonical(node.body()) : "")
+                .orElse(null);
+    }
+
+    /** What {@link #valueIn} gives when a claim is met. */
+    String valueFor(Claim claim) {
+        return isLeaf() ? claim.value() : "";
+    }
+
+    /** The list or leaf-list that it is a member of. */
+    Instance list() {
+        return new Instance(
+                at.path().parent().child(PathResolver.pathName(at.schema())),
+                at.schema(),
+                at.id().coerceParent());
+    }
+
+    /** The nearest list entry or presence container above it; the root if there is none. */
+    Path holder() {
+        Path path = at.path().parent();
+        for (SchemaNode above = requireNonNull(at.schema().parent());
+                above.kind() == SchemaNode.Kind.CONTAINER && !above.presence();
+                above = requireNonNull(above.parent())) {
+            path = path.parent();
+        }
+        return path;
+    }
+}

@@ -1,0 +1,200 @@
+package dev.trimtab.feature.services.render;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Streams;
+import dev.trimtab.core.candidate.Rendered;
+import dev.trimtab.core.candidate.Renderer;
+import dev.trimtab.core.candidate.TargetDraft;
+import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.claim.WithoutServices;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** How one command changes the claims on one target, and what that writes there. Not thread-safe. */
+final class TargetOutput {
+    private final Workspace workspace;
+    private final TargetId target;
+    private final Claims before;
+    private final Set<Claim> added = new HashSet<>();
+    private final Set<Claim> removed = new HashSet<>();
+    private boolean isOutdated = true;
+    private @Nullable Applied applied;
+
+    private record Applied(HandChange hand, Set<NodeKey> touched, Resolution resolution, OutputWriter writer) {}
+
+    TargetOutput(Workspace workspace, TargetId target) {
+        this.workspace = workspace;
+        this.target = target;
+        this.before = workspace.claimsBefore(target);
+    }
+
+    void remove(Claim claim) {
+        isOutdated = true;
+        if (before.all().contains(claim)) {
+            removed.add(claim);
+        } else {
+            added.remove(claim);
+        }
+    }
+
+    /** Returns whether the target did not have the claim before the command. */
+    boolean add(Claim claim) {
+        isOutdated = true;
+        return !removed.remove(claim) && !before.all().contains(claim) && added.add(claim);
+    }
+
+    /** Brings the target's draft up to the claims. Conflicts wait for the end, since a later rule may resolve them. */
+    void apply(Predicate<ServiceInstance> isDetached) {
+        boolean isNeeded = applied != null
+                || !added.isEmpty()
+                || !removed.isEmpty()
+                || (!before.isEmpty() && workspace.isDrafted(target));
+        if (!isOutdated || !isNeeded || workspace.isRemoved(target)) {
+            return;
+        }
+        isOutdated = false;
+        HandChange hand = applied == null ? HandChange.of(workspace, target) : applied.hand();
+        SortedSet<NodeKey> touched = new TreeSet<>();
+        Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within))
+                .forEach(claim -> touched.add(claim.node()));
+        var resolution = new Resolution(hand, before, claims(), detached(isDetached));
+        touched.forEach(resolution::decide);
+        var writer = new OutputWriter(hand.model(), resolution);
+        if (writer.hasWork() || applied != null) {
+            workspace.draft(target).setOutput(writer);
+        }
+        applied = new Applied(hand, touched, resolution, writer);
+    }
+
+    private Claims claims() {
+        Claims claims = before;
+        for (Claim claim : removed) {
+            claims = claims.without(claim);
+        }
+        for (Claim claim : added) {
+            claims = claims.with(claim);
+        }
+        return claims;
+    }
+
+    /** An overruled claim has no value to leave. */
+    private Set<NodeKey> detached(Predicate<ServiceInstance> isDetached) {
+        return removed.stream()
+                .filter(claim -> isDetached.test(claim.by().instance())
+                        && requireNonNull(before.winner(claim.node())).value().equals(claim.value()))
+                .map(Claim::node)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Ends the rendering; empty if services have nothing to do with what happens to the target.
+     *
+     * @throws FailureException if a claim cannot be met
+     */
+    Optional<Rendered> finish(Refusals refusals, PresetRecords records, Set<TargetId> referable) {
+        if (workspace.isRemoved(target)) {
+            return before.isEmpty() ? Optional.empty() : Optional.of(ofRemoval(records));
+        }
+        if (applied == null) {
+            return Optional.empty();
+        }
+        Resolution resolution = applied.resolution();
+        Claims after = resolution.claims();
+        conflicts(applied).findFirst().ifPresent(conflict -> {
+            throw refusals.of(target, conflict);
+        });
+        resolution.transferred.forEach(claim -> refusals.requireMayTransfer(target, claim));
+        refusals.requireValid(target, workspace.draft(target).violations(), after, applied.writer().inUse);
+        boolean isSame = added.isEmpty()
+                && removed.isEmpty()
+                && applied.touched().stream().allMatch(node -> hasSameMarks(node, after));
+        if (isSame && resolution.overwritten.isEmpty() && !applied.hand().isMigration()) {
+            return Optional.empty();
+        }
+        HandChange hand = applied.hand();
+        return Optional.of(new Rendered(
+                after,
+                resolution.overwritten.isEmpty() ? withoutOutput(hand.model(), hand.edits()) : hand.edits(),
+                resolution.overwritten,
+                resolution.transferred.stream().map(Claim::node).toList(),
+                referable,
+                records.changes(workspace.command(), target, applied.touched(), before, after)));
+    }
+
+    private boolean hasSameMarks(NodeKey node, Claims after) {
+        return before.preset().contains(node) == after.preset().contains(node)
+                && before.overridden().contains(node) == after.overridden().contains(node);
+    }
+
+    /** Validation deletes the nodes whose {@code when} is false, so the result is compared with the claims. */
+    private Stream<Conflict> conflicts(Applied last) {
+        TargetDraft draft = workspace.draft(target);
+        NormalizedNode root = draft.after().root();
+        Claims after = last.resolution().claims();
+        Stream<Claim> missing = Stream.concat(
+                last.resolution().writes.entrySet().stream()
+                        .filter(write -> write.getKey().valueIn(root) == null)
+                        .map(Map.Entry::getValue),
+                draft.edits().stream()
+                        .filter(Edit.Delete.class::isInstance)
+                        .flatMap(edit -> after.within(edit.path()))
+                        .filter(claim -> !after.overridden().contains(claim.node())));
+        return Streams.concat(
+                last.resolution().conflicts.stream(),
+                last.writer().conflicts.stream(),
+                missing.map(Conflict.NotApplicable::new));
+    }
+
+    private Rendered ofRemoval(PresetRecords records) {
+        Renderer.Configuration last = workspace.before(target).orElseThrow();
+        LoadedModel model = last.served().model();
+        return new Rendered(
+                Claims.NONE,
+                withoutOutput(model, TreeEdits.edits(Instance.root(model), last.root(), null)),
+                List.of(),
+                List.of(),
+                Set.of(),
+                records.changes(workspace.command(), target, before.preset(), before, Claims.NONE));
+    }
+
+    /** An undo must not bring the values of services back as a person's. */
+    private List<Edit> withoutOutput(LoadedModel model, List<Edit> edits) {
+        List<Edit> own = new ArrayList<>();
+        for (Edit edit : edits) {
+            if (edit instanceof Edit.Delete(Path path, String json)
+                    && before.within(path).findAny().isPresent()) {
+                Instance at = PathResolver.logged(model, path);
+                new WithoutServices(before)
+                        .of(at, TreeEdits.decode(model, at, json))
+                        .ifPresent(rest -> own.add(new Edit.Delete(path, JsonWriter.text(at.schema(), rest))));
+            } else {
+                own.add(edit);
+            }
+        }
+        return own;
+    }
+}

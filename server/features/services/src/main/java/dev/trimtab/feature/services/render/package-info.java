@@ -1,0 +1,5 @@
+/** Turns instances into claims, and claims into values. */
+@NullMarked
+package dev.trimtab.feature.services.render;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,98 @@
+package dev.trimtab.feature.services.template;
+
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.Node;
+import dev.trimtab.engine.expression.XPathSyntaxException;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.xpath.Place;
+import dev.trimtab.engine.xpath.TemplateExpression;
+import dev.trimtab.engine.xpath.UnsupportedXPathException;
+import dev.trimtab.engine.xpath.Variables;
+import dev.trimtab.engine.xpath.XSchema;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles the expressions of one rule or selector, and collects what they read. Not thread-safe. */
+public final class Expressions {
+    public static final String INSTANCE = "instance";
+    public static final String ENTERPRISE = "enterprise";
+    public static final String LABEL = "label.";
+
+    private final List<LoadedModel> models;
+    private final Variables variables =
+            new Variables(new HashMap<>(), name -> name.equals(ENTERPRISE) || name.startsWith(LABEL), new HashSet<>());
+    private final Set<Place> reads = new LinkedHashSet<>();
+
+    Expressions(List<ServedModel> models, XSchema instances) {
+        this.models = models.stream().map(ServedModel::model).toList();
+        variables.nodes().put(INSTANCE, instances);
+    }
+
+    void declare(String name, XSchema node, int line) {
+        if (name.equals(ENTERPRISE) || variables.nodes().put(Members.name(name, line), node) != null) {
+            throw new DocumentException(line, "the name '" + name + "' is taken");
+        }
+    }
+
+    boolean uses(String variable) {
+        return variables.used().contains(variable);
+    }
+
+    Set<Place> reads() {
+        return reads;
+    }
+
+    /** A text that must not depend on a secret. */
+    Text text(Node node, XSchema context) {
+        return text(Members.text(node), node.line(), context, null);
+    }
+
+    /** @param leaf that gets the text as its value; null if none does */
+    Text text(String source, int line, XSchema context, @Nullable SchemaNode leaf) {
+        return Text.parse(source, line, text -> {
+            TemplateExpression expression = compile(text, line, context, leaf);
+            if (expression.results().stream().anyMatch(place -> place.schema().type() == null)) {
+                throw new DocumentException(line, "'" + text + "' is no leaf, so it has no value");
+            }
+            return expression;
+        });
+    }
+
+    TemplateExpression compile(Node node, XSchema context) {
+        return compile(Members.text(node), node.line(), context, null);
+    }
+
+    private TemplateExpression compile(String text, int line, XSchema context, @Nullable SchemaNode leaf) {
+        try {
+            var expression = new TemplateExpression(text, models, context, variables);
+            if (expression.dependencies().orderMatters()) {
+                throw new DocumentException(
+                        line,
+                        "'" + text + "' depends on the order of entries; select an entry by its keys, or use for-each");
+            }
+            expression.dependencies().places().forEach(place -> checkSecret(place.schema(), leaf, line));
+            reads.addAll(expression.dependencies().places());
+            return expression;
+        } catch (UnsupportedXPathException | XPathSyntaxException e) {
+            throw new DocumentException(line, "'" + text + "': " + e.getMessage());
+        }
+    }
+
+    private static void checkSecret(XSchema read, @Nullable SchemaNode leaf, int line) {
+        SchemaNode source = read.node();
+        boolean isSafe = leaf != null
+                && leaf.kind() == SchemaNode.Kind.LEAF
+                && leaf.isSecret()
+                && (leaf.hasWriteOnly() || !source.hasWriteOnly());
+        if (read.type() != null && source.isSecret() && !isSafe) {
+            throw new DocumentException(
+                    line, source.path() + " is a secret, and can only be the value of a leaf that is as secret");
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.trimtab.feature.services.template;
+
+import com.google.common.primitives.Ints;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.Node;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.xpath.Place;
+import dev.trimtab.engine.xpath.TemplateExpression;
+import dev.trimtab.engine.xpath.XSchema;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles one rule. Its targets are selected as late as possible: before the first step that reads them, or else last. */
+final class RuleCompiler {
+    private static final int LOOPS_MAX = 8;
+
+    private final Members rule;
+    private final XSchema instances;
+    private final Map<String, Template.Selector> selectors;
+    private final Template.Selector target;
+    private final Expressions expressions;
+    private final List<Rule.Step> steps = new ArrayList<>();
+    private final List<Place> loops = new ArrayList<>();
+    private XSchema anchor;
+    private XSchema context;
+    private String variable = "";
+    private boolean hasTargets;
+
+    RuleCompiler(Node node, List<ServedModel> models, XSchema instances, Map<String, Template.Selector> selectors) {
+        this.rule = Members.of(
+                node,
+                "a rule",
+                "name",
+                "for-each",
+                "when",
+                "target",
+                "target-name",
+                "path",
+                "value",
+                "priority",
+                "order");
+        this.instances = instances;
+        this.anchor = instances;
+        this.context = instances;
+        this.selectors = selectors;
+        this.target = target(rule.require("target"), selectors);
+        this.expressions = new Expressions(models, instances);
+    }
+
+    private static Template.Selector target(Node name, Map<String, Template.Selector> selectors) {
+        Template.Selector found = selectors.get(Members.text(name));
+        if (found == null) {
+            throw new DocumentException(
+                    name.line(), "'targets' has no '" + Members.text(name) + "', but " + selectors.keySet());
+        }
+        return found;
+    }
+
+    /** @param selectorReads what each selector reads, by its name */
+    Rule compile(Map<String, Set<Place>> selectorReads) {
+        String name = Members.name(rule.text("name"), rule.line());
+        selectors.values().stream()
+                .filter(one -> one.labels() == null || one.equals(target))
+                .forEach(one ->
+                        expressions.declare(one.alias(), one.model().validator().schema(), one.line()));
+        rule.find("for-each").ifPresent(this::addLoops);
+        rule.find("when").ifPresent(node -> add(new Rule.When(expressions.compile(node, context))));
+        selectTargets();
+        var shapes = new ShapeCompiler(expressions, context);
+        Rule.Output output = output(shapes);
+        Set<Place> places = new LinkedHashSet<>(expressions.reads());
+        selectorReads.forEach((alias, reads) -> {
+            if (alias.equals(target.alias()) || expressions.uses(alias)) {
+                places.addAll(reads);
+            }
+        });
+        boolean readsTargets = selectors.keySet().stream().anyMatch(expressions::uses);
+        return new Rule(
+                name, rule.line(), anchor, variable, steps, output, reads(places), readsTargets, shapes.writes());
+    }
+
+    private Rule.Output output(ShapeCompiler compiler) {
+        List<Shape> shapes = compiler.compile(
+                target.model().model().root(),
+                rule.require("path"),
+                rule.find("value").orElse(new Node.Mapping(rule.line(), Map.of())));
+        Text order = number("order");
+        if (order == null
+                && compiler.endsInOrderedList()
+                && rule.find("for-each").isPresent()) {
+            throw new DocumentException(
+                    rule.line(), "the path leads to a list in the user's order, so the rule needs 'order'");
+        }
+        if (order != null && compiler.writes().stream().noneMatch(SchemaNode::orderedByUser)) {
+            throw new DocumentException(
+                    order.line(), "'order' has no effect: the rule writes no list in the user's order");
+        }
+        return new Rule.Output(shapes, number("priority"), order);
+    }
+
+    private @Nullable Text number(String member) {
+        Text text =
+                rule.find(member).map(node -> expressions.text(node, context)).orElse(null);
+        if (text != null && text.expressions().isEmpty() && Ints.tryParse(text.source()) == null) {
+            throw text.fault("is no integer of 32 bits");
+        }
+        return text;
+    }
+
+    private void addLoops(Node node) {
+        Map<String, Node> all = node instanceof Node.Mapping named ? named.members() : Map.of("", node);
+        if (all.isEmpty() || all.size() > LOOPS_MAX) {
+            throw new DocumentException(node.line(), "'for-each' has 1 to " + LOOPS_MAX + " expressions");
+        }
+        all.forEach((name, expression) -> {
+            context = addLoop(name, expression);
+            if (!name.isEmpty()) {
+                expressions.declare(name, context, expression.line());
+            }
+        });
+    }
+
+    private XSchema addLoop(String name, Node node) {
+        Optional<XSchema> list = Schemas.below(instances, Members.text(node)).filter(Schemas::isList);
+        if (list.isPresent() && steps.isEmpty() && anchor.equals(instances)) {
+            anchor = list.get();
+            variable = name;
+            return anchor;
+        }
+        TemplateExpression nodes = expressions.compile(node, context);
+        if (nodes.results().stream().map(Place::schema).distinct().count() != 1) {
+            throw new DocumentException(node.line(), "'for-each' must lead to one node of the schema, such as a list");
+        }
+        add(new Rule.ForEach(name, nodes));
+        loops.addAll(nodes.results());
+        return loops.getLast().schema();
+    }
+
+    private void add(Rule.Step step) {
+        if (expressions.uses(target.alias())) {
+            selectTargets();
+        }
+        steps.add(step);
+    }
+
+    private void selectTargets() {
+        if (!hasTargets) {
+            hasTargets = true;
+            steps.add(new Rule.OnTargets(
+                    target,
+                    rule.find("target-name")
+                            .map(node -> expressions.text(node, context))
+                            .orElse(null)));
+        }
+    }
+
+    /** What is read from a loop's node lies as far from the anchor as that node may. */
+    private Set<Rule.Read> reads(Set<Place> places) {
+        int ofLoops = loops.stream().mapToInt(this::sharedLists).min().orElse(Integer.MAX_VALUE);
+        Set<Rule.Read> reads = new LinkedHashSet<>();
+        places.forEach(place -> reads.add(new Rule.Read(place.schema().node(), Math.min(ofLoops, sharedLists(place)))));
+        Controls controls = Controls.of(instances).orElseThrow();
+        Stream.of(controls.mode(), controls.adopt())
+                .forEach(leaf -> reads.add(new Rule.Read(leaf.node(), Schemas.lists(instances))));
+        return reads;
+    }
+
+    private int sharedLists(Place place) {
+        return Schemas.lists(anchor.isWithin(place.pivot()) ? place.pivot() : anchor);
+    }
+}

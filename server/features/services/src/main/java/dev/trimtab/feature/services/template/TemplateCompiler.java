@@ -1,0 +1,121 @@
+package dev.trimtab.feature.services.template;
+
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Ints;
+import dev.trimtab.document.DocumentException;
+import dev.trimtab.document.Node;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.xpath.Place;
+import dev.trimtab.engine.xpath.XSchema;
+import dev.trimtab.model.ModelId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Compiles everything of a template but its rules. */
+final class TemplateCompiler {
+    private static final int RULES_MAX = 200;
+
+    private final Header header;
+    private final Members document;
+    private final Function<ModelId, Optional<ServedModel>> served;
+    private final List<ServedModel> models = new ArrayList<>();
+    private final Map<String, Template.Selector> selectors = new LinkedHashMap<>();
+    private final Map<String, Set<Place>> selectorReads = new HashMap<>();
+
+    TemplateCompiler(String text, Function<ModelId, Optional<ServedModel>> served) {
+        this.header = Header.of(text);
+        this.document = Header.document(text);
+        this.served = served;
+    }
+
+    Template compile() {
+        XSchema instances = instances(model(document), document.require("instances"));
+        Members.mapping(document.require("targets"), "'targets'")
+                .forEach((alias, node) -> addSelector(alias, Header.target(node), instances));
+        List<Template.Pool> pools = new ArrayList<>();
+        document.find("allocate")
+                .ifPresent(all -> Members.items(all, "'allocate'").forEach(node -> pools.add(pool(node, instances))));
+        return new Template(
+                header, instances, Controls.of(instances).orElseThrow(), selectors, pools, rules(instances), models);
+    }
+
+    private ServedModel model(Members members) {
+        ModelId id = Header.model(members);
+        ServedModel model = served.apply(id)
+                .orElseThrow(
+                        () -> new DocumentException(members.require("model").line(), "there is no model " + id));
+        models.add(model);
+        return model;
+    }
+
+    private static XSchema instances(ServedModel model, Node node) {
+        String path = Members.text(node);
+        XSchema list = Schemas.below(model.validator().schema(), path.replaceFirst("^/", ""))
+                .filter(Schemas::isList)
+                .orElseThrow(() -> new DocumentException(
+                        node.line(), "model " + model.model().id() + " has no configuration list " + path));
+        if (Controls.of(list).isEmpty()) {
+            throw new DocumentException(
+                    node.line(), "the list " + path + " lacks 'uses svc:instance' of the module trimtab-service");
+        }
+        return list;
+    }
+
+    private void addSelector(String alias, Members target, XSchema instances) {
+        ServedModel model = model(target);
+        var expressions = new Expressions(models, instances);
+        Text name = target.find("name")
+                .map(node -> expressions.text(node, instances))
+                .orElse(null);
+        Map<String, Text> labels = target.find("labels")
+                .map(all -> Map.copyOf(Maps.transformValues(
+                        Members.mapping(all, "'labels'"), node -> expressions.text(node, instances))))
+                .orElse(null);
+        selectors.put(alias, new Template.Selector(alias, target.line(), model, name, labels));
+        selectorReads.put(alias, expressions.reads());
+    }
+
+    private Template.Pool pool(Node node, XSchema instances) {
+        Members members = Members.of(node, "an allocation", "leaf", "pool", "length");
+        XSchema leaf = Schemas.below(instances, members.text("leaf"))
+                .filter(found ->
+                        !found.node().isKey() && models.getFirst().validator().canAllocate(found.node()))
+                .orElseThrow(() -> new DocumentException(
+                        node.line(),
+                        "'" + members.text("leaf") + "' is no leaf of the instance to which the model gives a pool"));
+        XSchema entry = Schemas.line(leaf).reversed().stream()
+                .filter(Schemas::isList)
+                .findFirst()
+                .orElseThrow();
+        Integer length = Ints.tryParse(members.find("length").map(Members::text).orElse("0"));
+        if (length == null || length < 0 || length > 128) {
+            throw new DocumentException(members.require("length").line(), "'length' is a number from 1 to 128");
+        }
+        Text range = members.find("pool")
+                .map(text -> new Expressions(models, instances).text(text, entry))
+                .orElse(null);
+        return new Template.Pool(entry, leaf, range, length);
+    }
+
+    private List<Rule> rules(XSchema instances) {
+        List<Node> nodes = Members.items(document.require("rules"), "'rules'");
+        if (nodes.isEmpty() || nodes.size() > RULES_MAX) {
+            throw new DocumentException(
+                    document.require("rules").line(), "a template has 1 to " + RULES_MAX + " rules");
+        }
+        Map<String, Rule> rules = new LinkedHashMap<>();
+        for (Node node : nodes) {
+            Rule rule = new RuleCompiler(node, models, instances, selectors).compile(selectorReads);
+            if (rules.put(rule.name(), rule) != null) {
+                throw new DocumentException(node.line(), "two rules have the name '" + rule.name() + "'");
+            }
+        }
+        return List.copyOf(rules.values());
+    }
+}
