@@ -45,7 +45,7 @@ public record Template(
     public record Pool(
             XSchema entry, XSchema leaf, @Nullable Text range, int length) {}
 
-    /** @throws dev.trimtab.document.DocumentException with the first fault */
+    /** Fails with a {@code DocumentException} at the first fault. */
     public static Template compile(String text, Function<ModelId, Optional<ServedModel>> models) {
         return new TemplateCompiler(text, models).compile();
     }
