@@ -52,10 +52,11 @@ stage() {
         stage_programs "$staged"
         printf '%s\n' "$JAVA_HOME" >"$mark"
     fi
-    rm -rf "$staged"/{docs,yang,deploy,workflow,app/manual}
-    mkdir "$staged/workflow"
+    rm -rf "$staged"/{docs,yang,deploy,workflow,examples,app/manual}
+    mkdir "$staged"/{workflow,examples}
     cp -R "$home"/{README.md,CHANGELOG.md,LICENSE,docs,yang,deploy} "$staged"
     cp -R "$home/workflow/library" "$staged/workflow"
+    cp -R "$home/examples/services" "$staged/examples"
     "$home/distribution/manual/build.sh" "$staged/app/manual" ||
         printf 'trimtab: the portal will have no link to the manual; its pages are in docs/\n' >&2
     chmod -R u+w,go-w,a+rX "$staged"
@@ -89,8 +90,8 @@ check_prefix() {
 install_into() {
     local folder=$1/lib/trimtab work entry
     stage
-    for entry in "$folder"/* "$folder"/.[!.]*; do
-        [ ! -e "$entry" ] || [ -e "$staged/${entry##*/}" ] ||
+    for entry in "$folder"/* "$folder"/.[!.]* "$folder"/examples/{,services/}*; do
+        [ ! -e "$entry" ] || [ -e "$staged/${entry#"$folder"/}" ] ||
             fail "$entry is not part of Trimtab and would be deleted with the earlier installation; move it away"
     done
     work=$(mktemp -d "$1/lib/.trimtab.XXXXXX")

@@ -96,6 +96,7 @@ check_programs() {
     expect --listen "$trimtab" sd-core --help
     expect --jar "$trimtab" plugin-host --help
     expect . "$trimtab" models compare yang/adapter/1.0.0 yang/adapter/1.0.0
+    expect . "$trimtab" services test examples/services/edge-app
     # The demo must not take the settings of a real server.
     expect '^demo ok$' TRIMTAB_DATA="$work/user/real" "$trimtab" demo --check "${@:3}"
     [ ! -e "$work/user/real" ] || fail 'the demo used TRIMTAB_DATA'

@@ -28,6 +28,7 @@ const PAGES = {
   history: undefined,
   [`history?target=acme&path=${SLICE}`]: undefined,
   'history/2?undo=true': undefined,
+  services: undefined,
   workflows: undefined,
   loops: undefined,
   people: undefined,

@@ -54,6 +54,8 @@ export class NodeForm implements EntryKeeper {
   readonly wanted = input<string>();
   /** The list, without keys, whose entries a new entry can begin from. */
   readonly templates = input<string>();
+  /** The keys of fields and containers that only the JSON shows. */
+  readonly omitted = input<string[]>([]);
   readonly cancelled = output();
   /** Whether the JSON is shown, too. */
   readonly asJson = model(false);
@@ -128,7 +130,12 @@ export class NodeForm implements EntryKeeper {
     });
   }
 
+  private isOmitted(key: string): boolean {
+    return this.omitted().some(node => isWithin(key, node));
+  }
+
   private isHidden(key: string): boolean {
+    if (this.isOmitted(key)) return true;
     return isHidden(key, this.layout(), this.draft()) || (this.inapplicable() ?? []).some(node => isWithin(key, node) && this.conditional().has(node) && this.isEmpty(node));
   }
 
@@ -200,7 +207,7 @@ export class NodeForm implements EntryKeeper {
   }
 
   private treeOf(key: string): FieldTree<string> | FieldTree<string[]> | undefined {
-    const field = this.fields().find(candidate => candidate.key === key);
+    const field = this.fields().find(candidate => candidate.key === key && !this.isOmitted(key));
     return field && (isMany(field) ? this.form().lists[field.key] : this.form().text[field.key]);
   }
 

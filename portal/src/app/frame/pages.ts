@@ -91,6 +91,7 @@ export class Pages {
         pages: [
           { name: 'Start', link: '/', words: 'home alarms status' },
           { name: 'Targets', link: '/targets' },
+          { name: 'Services', link: '/services', words: 'catalogue order instances' },
           { name: 'Workflows', link: '/workflows' },
           { name: 'Approvals', link: '/approvals', words: 'approve requests second person four eyes' },
           { name: 'Loops', link: '/loops', words: 'control' },

@@ -86,6 +86,12 @@ export function writable(all: Layout): Layout {
   return { parts, lists: all.lists.filter(list => !isState(list.schema)) };
 }
 
+/** The same layout, in which the fields with these keys may stay empty. */
+export function withOptional({ parts, lists }: Layout, keys: readonly string[]): Layout {
+  const relaxed = (field: Field) => (keys.includes(field.key) ? { ...field, required: false } : field);
+  return { parts: parts.map(part => ({ ...part, fields: part.fields.map(relaxed) })), lists };
+}
+
 /** What stands at a key such as `mbr/uplink` in the JSON of a node. */
 export function valueAt(node: unknown, key: string): unknown {
   return key.split('/').reduce<unknown>((value, name) => (value as Record<string, unknown> | undefined)?.[name], node);

@@ -1,7 +1,8 @@
 import type { Edit, Preview } from './api-types';
 import { linesOf } from './lines';
-import { pluralOf, titleOf } from './names';
+import { pluralOf, titleOf, withoutModule } from './names';
 import { Named } from './objects';
+import { Path, parsePath } from './path';
 import { Schema } from './schema';
 
 /** A long difference, as somebody reads it: filtered, and in groups. */
@@ -50,6 +51,30 @@ export function groupsOf(rows: Row[]): RowGroup[] {
 
 function listName({ name, keys }: Named['object'][number], schema?: Schema): string {
   return Object.keys(keys).length ? pluralOf(name, schema) : titleOf(name);
+}
+
+/** Tells the edits at, above or below the places that somebody changed from those that follow from them, such as a service's output. */
+export function requestedBy(changes: { target: string; path: string }[]): (edit: Edit) => boolean {
+  const [places, above] = [new Set<string>(), new Set<string>()];
+  for (const { target, path } of changes) {
+    const way = wayTo(target, parsePath(path));
+    places.add(way.at(-1)!);
+    way.forEach(place => above.add(place));
+  }
+  return ({ target, path }) => {
+    const way = wayTo(target, parsePath(path));
+    return above.has(way.at(-1)!) || way.some(place => places.has(place));
+  };
+}
+
+/** The root, and each container, list and entry down to a place. */
+function wayTo(target: string, path: Path): string[] {
+  const way = [target];
+  for (const { name, keys } of path) {
+    way.push(`${way.at(-1)}/${withoutModule(name)}`);
+    if (Object.keys(keys).length) way.push(way.at(-1) + JSON.stringify(keys, Object.keys(keys).sort()));
+  }
+  return way;
 }
 
 /** What backends would refuse. They go by the committed allow-lists, so a refusal of what these edits allow does not count. */

@@ -29,6 +29,8 @@ export class EditsTable {
   private readonly schemas = inject(Schemas);
   readonly edits = input.required<Edit[]>();
   readonly canUndo = input(true);
+  /** An edit that only follows from others cannot be undone by itself. */
+  readonly isRequested = input<(edit: Edit) => boolean>(() => true);
   /** What the two sides are called. */
   readonly before = input('Before');
   readonly after = input('After');

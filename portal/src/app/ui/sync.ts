@@ -2,7 +2,7 @@ import { Component, computed, input } from '@angular/core';
 import { State, Sync as SyncState } from '../api/targets';
 import { Pill, Tone } from './pill';
 
-const WORDS: Record<SyncState, { tone: Tone; text: string }> = {
+export const SYNC_WORDS: Record<SyncState, { tone: Tone; text: string }> = {
   none: { tone: 'neutral', text: 'no backend' },
   'in-sync': { tone: 'good', text: 'in effect' },
   drifted: { tone: 'waiting', text: 'changed at the backend' },
@@ -24,6 +24,6 @@ export class Sync {
   readonly state = input.required<State | undefined>();
   protected readonly word = computed(() => {
     const state = this.state();
-    return state && (state.sync === 'in-sync' && state['partly-in-effect'] ? PARTLY : WORDS[state.sync ?? 'none']);
+    return state && (state.sync === 'in-sync' && state['partly-in-effect'] ? PARTLY : SYNC_WORDS[state.sync ?? 'none']);
   });
 }

@@ -5,7 +5,7 @@ import { Events } from '../../api/events';
 import { Conflict, Problem } from '../../api/problem';
 import { Basket } from '../../api/basket';
 import { findingsOf } from '../../model/objections';
-import { refusalsOf } from '../../model/review';
+import { refusalsOf, requestedBy } from '../../model/review';
 import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { CommandCard } from '../../ui/command-card';
@@ -43,7 +43,10 @@ export class ChangesPage {
   protected readonly review = this.basket.review;
   /** The page stays as it is while the changes are checked again. */
   protected readonly shown = latest(this.review, this.basket.id);
-  protected readonly edits = computed(() => this.shown()?.edits ?? []);
+  protected readonly isRequested = computed(() => requestedBy(this.basket.changes()));
+  protected readonly requested = computed(() => this.shown()?.edits.filter(this.isRequested()) ?? []);
+  /** What was asked for comes first, then what follows from it. */
+  protected readonly edits = computed(() => [...new Set([...this.requested(), ...(this.shown()?.edits ?? [])])]);
   protected readonly refusals = computed(() => refusalsOf(this.shown()?.previews ?? [], this.edits()));
   private readonly table = viewChild(EditsTable);
   /** What the history says where nobody says why. */

@@ -1,10 +1,11 @@
 import { Component, computed, DestroyRef, effect, inject, input, resource, signal, untracked } from '@angular/core';
-import { Router } from '@angular/router';
+import { Router, RouterLink } from '@angular/router';
 import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { Problem, Violation } from '../../api/problem';
 import { Schemas } from '../../api/schemas';
+import { Services } from '../../api/services';
 import { Session } from '../../api/session';
 import { Targets } from '../../api/targets';
 import { Transactions } from '../../api/transactions';
@@ -15,7 +16,7 @@ import { NodeDocument } from '../../form/node-document';
 import { NodeForm } from '../../form/node-form';
 import { operations } from '../../form/operations';
 import { Unsent } from '../../form/unsent';
-import { Layout, layout, writable } from '../../model/fields';
+import { Layout, layout, withOptional, writable } from '../../model/fields';
 import { entryTitle, inSentence, label } from '../../model/names';
 import { findingsOf } from '../../model/objections';
 import { formatPath, isEntry, parsePath, Path, schemaPath } from '../../model/path';
@@ -33,9 +34,13 @@ const CHECKED_MAX = 200;
 /** Changes a node, or makes a new entry where the path is that of a list. Nothing is committed here: it goes to the basket. */
 @Component({
   selector: 'tt-edit',
-  imports: [Crumbs, NodeForm, ProblemNote],
+  imports: [Crumbs, NodeForm, ProblemNote, RouterLink],
   template: `
-    <tt-crumbs [target]="target()" [path]="place()" [isList]="isNew()" isBelow />
+    @if (service()) {
+      <a class="soft small" [routerLink]="['/services', service()]">All instances</a>
+    } @else {
+      <tt-crumbs [target]="target()" [path]="place()" [isList]="isNew()" isBelow />
+    }
     <div class="row">
       <h1>{{ heading() }}</h1>
       <div class="grow"></div>
@@ -53,7 +58,8 @@ const CHECKED_MAX = 200;
       @if (loaded.value().leftOut.length) { <p class="soft">Not copied, since each is used only once: {{ loaded.value().leftOut.join(', ') }}.</p> }
       <tt-node-form
         [document]="loaded.value().document" [target]="target()" [path]="place()" [isNew]="isNew()" [(asJson)]="asJson"
-        action="Add to changes" [save]="save" [violations]="violations()" [wanted]="field()" [templates]="loaded.value().templates" (cancelled)="cancel()"
+        [action]="service() ? 'Review changes' : 'Add to changes'" [omitted]="loaded.value().omitted"
+        [save]="save" [violations]="violations()" [wanted]="field()" [templates]="loaded.value().templates" (cancelled)="cancel()"
       />
     }
   `,
@@ -63,6 +69,7 @@ export class EditPage {
   private readonly targets = inject(Targets);
   private readonly schemas = inject(Schemas);
   private readonly configurations = inject(Configurations);
+  private readonly services = inject(Services);
   private readonly basket = inject(Basket);
   private readonly transactions = inject(Transactions);
   private readonly router = inject(Router);
@@ -76,6 +83,8 @@ export class EditPage {
   readonly field = input<string>();
   /** Of the route. */
   readonly isNew = input(false);
+  /** The service that the entry is an instance of. Its form asks only what a person decides, and leads to the review. */
+  readonly service = input<string>();
 
   protected readonly attempt = new Attempt();
   protected readonly asJson = signal(false);
@@ -85,20 +94,22 @@ export class EditPage {
     const name = this.place().at(-1)?.name;
     const what = name ? inSentence(label(name)) : this.target();
     if (this.from()) return `Copy of ${entryTitle({}, parsePath(this.from()).at(-1)!.keys)}`;
+    if (this.service() && !this.isNew()) return `Edit ${what} ${entryTitle({}, this.place().at(-1)?.keys ?? {})}`;
     return this.isNew() ? `New ${what}` : `Edit ${what}`;
   });
   protected readonly loaded = resource({
-    params: () => ({ target: this.target(), place: this.place(), isNew: this.isNew(), from: this.from() }),
-    loader: async ({ params: { target, place, isNew, from }, abortSignal }) => {
+    params: () => ({ target: this.target(), place: this.place(), isNew: this.isNew(), from: this.from(), service: this.service() }),
+    loader: async ({ params: { target, place, isNew, from, service }, abortSignal }) => {
       const schema = await this.schemas.get(await this.targets.get(target, abortSignal), schemaPath(place));
       const keys = keysOf(schema);
-      const all = writable(layout(schema, keys));
+      const omitted = service ? ['service', ...(await this.services.get(service, abortSignal)).allocated] : [];
+      const all = withOptional(writable(layout(schema, keys)), omitted);
       const copy = isNew && from ? await this.copy(target, parsePath(from), all, abortSignal) : { node: {}, leftOut: [] };
       const node = isNew ? copy.node : await this.read(target, place, all, abortSignal);
       const document = new NodeDocument(all, node);
       const unsent = new Unsent(`${this.session.person()?.name} ${target} ${formatPath(place)} ${isNew} ${from}`);
       this.isRestored.set(unsent.restore(document, node));
-      return { keys, node, leftOut: copy.leftOut, document, unsent, templates: isNew && !from ? schema['x-hint']?.template : undefined };
+      return { keys, node, omitted, leftOut: copy.leftOut, document, unsent, templates: isNew && !from ? schema['x-hint']?.template : undefined };
     },
   });
 
@@ -165,15 +176,23 @@ export class EditPage {
     const loaded = this.loaded.value()!;
     const isSaved = await this.attempt.run(async () => {
       await this.renew();
-      if (loaded.document.contested().length) return;
+      if (loaded.document.contested().length || (this.service() && (await this.isRefused()))) return;
       const { place, edits } = this.edits(loaded);
       if (edits.length) await this.basket.add(edits);
       loaded.unsent.forget();
       const hasGoneOn = this.life.destroyed || this.router.currentNavigation();
-      if (!hasGoneOn) this.leave(place);
+      if (!hasGoneOn) this.leave(place, !!this.service());
     });
     return isSaved ? [] : Problem.from(this.attempt.failure()).violations;
   };
+
+  /** Checks the document at once, and shows the violations in the form. */
+  private async isRefused(): Promise<boolean> {
+    const asked = this.toCheck();
+    const violations = asked ? await this.transactions.check(asked.edits, asked.view).catch(() => []) : []; // the review tells the rest
+    if (asked === this.toCheck()) this.checked.set(violations);
+    return violations.length > 0;
+  }
 
   private edits({ document, keys } = this.loaded.value()!): { place: Path; edits: Operation[] } {
     const draft = document.draft();
@@ -195,8 +214,9 @@ export class EditPage {
     this.loaded.reload();
   }
 
-  private leave(place: Path): void {
-    const { link, query } = this.field() && this.basket.count() ? { link: ['/changes'], query: {} } : pageOf(this.target(), place);
+  private leave(place: Path, toReview = false): void {
+    const back = this.service() ? { link: ['/services', this.service()], query: {} } : pageOf(this.target(), place);
+    const { link, query } = (toReview || this.field()) && this.basket.count() ? { link: ['/changes'], query: {} } : back;
     void this.router.navigate(link, { queryParams: query });
   }
 }

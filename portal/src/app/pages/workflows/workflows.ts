@@ -23,12 +23,10 @@ import { AddSetting } from '../../ui/add-setting';
   imports: [AddSetting, Ago, Empty, Icon, ProblemNote, RouterLink, WorkflowStatus],
   templateUrl: './workflows.html',
   styles: `
-    .card, tt-problem { margin-top: 16px; }
+    :host > .card, tt-problem { margin-top: 16px; }
     h2 { margin-top: 0; }
     :host > h2, :host > .row { margin-top: 28px; }
     .row select { width: auto; }
-    .choices { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 320px), 1fr)); gap: 14px; margin-top: 16px; }
-    .choices .card { display: grid; align-content: start; gap: 8px; margin: 0; }
     .more { margin-top: 20px; }
   `,
 })
