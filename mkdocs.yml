@@ -55,6 +55,7 @@ nav:
       - how-to/add-a-model.md
       - how-to/check-compatibility.md
       - how-to/migrate-a-model.md
+      - how-to/offer-a-service.md
       - how-to/write-a-workflow.md
       - how-to/generate-a-client.md
       - how-to/add-an-adapter.md
@@ -71,6 +72,8 @@ nav:
       - destructive-changes.md
       - alarms.md
       - dials.md
+      - services.md
+      - ownership.md
       - loops.md
       - workflows.md
       - rollouts.md
@@ -91,6 +94,8 @@ nav:
       - reference/settings.md
       - rest.md
       - gnmi.md
+      - service-templates.md
+      - service-commands.md
       - admission.md
       - monitoring.md
       - limits.md

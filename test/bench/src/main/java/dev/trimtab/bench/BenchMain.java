@@ -100,6 +100,9 @@ public final class BenchMain {
         if (isAsked(names, "slice.")) {
             new SliceBench(folder).run(show);
         }
+        if (isAsked(names, "service.")) {
+            new ServiceBench().run(show);
+        }
         if (isAsked(names, "cluster.")) {
             new ClusterBench(folder).run(name -> isAsked(names, name), show);
         }

@@ -12,6 +12,8 @@ import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.claim.WithoutServices;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -36,6 +38,9 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** How one command changes the claims on one target, and what that writes there. Not thread-safe. */
 final class TargetOutput {
+    /** Shared claims add nothing to a configuration, so its quota does not bound them. */
+    private static final long CLAIMS_MAX = Runtime.getRuntime().maxMemory() >> 10;
+
     private final Workspace workspace;
     private final TargetId target;
     private final Claims before;
@@ -124,6 +129,11 @@ final class TargetOutput {
         }
         Resolution resolution = applied.resolution();
         Claims after = resolution.claims();
+        if (added.size() > removed.size() && after.all().size() > CLAIMS_MAX && Check.MEMORY.appliesTo(workspace.command().source())) {
+            throw new Failure.FailedPrecondition("services would have more than " + CLAIMS_MAX
+                            + " claims on one target; give the server a larger heap")
+                    .asException();
+        }
         conflicts(applied).findFirst().ifPresent(conflict -> {
             throw refusals.of(target, conflict);
         });
