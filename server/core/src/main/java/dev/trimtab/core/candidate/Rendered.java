@@ -13,6 +13,7 @@ import java.util.Set;
  * What services do to one target in one command.
  *
  * @param claims after the command
+ * @param changed the claims that come, go or get other marks
  * @param requested the edits that the command itself asks for
  * @param overwritten the claims whose values the command changes or deletes by hand; it needs an override for each
  * @param transferred the nodes that go from people to services or back, by adopting and detaching
@@ -21,6 +22,7 @@ import java.util.Set;
  */
 public record Rendered(
         Claims claims,
+        List<Claim> changed,
         List<Edit> requested,
         List<Claim> overwritten,
         List<NodeKey> transferred,

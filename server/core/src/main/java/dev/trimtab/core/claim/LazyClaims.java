@@ -1,5 +1,7 @@
 package dev.trimtab.core.claim;
 
+import java.lang.ref.SoftReference;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +15,15 @@ public final class LazyClaims {
 
     private final AtomicReference<@Nullable Claims> claims = new AtomicReference<>();
 
-    public static LazyClaims of(Claims known) {
-        var lazy = new LazyClaims();
+    private final SoftReference<@Nullable List<Claim>> changed;
+
+public LazyClaims() { this(null); }
+
+private LazyClaims(@Nullable List<Claim> changed) { this.changed = new SoftReference<>(changed); }
+
+public static LazyClaims of(Claims known) { return of(known, null); }
+
+public static LazyClaims of(Claims known, @Nullable List<Claim> changed) { var lazy = new LazyClaims(changed);
         lazy.setIfAbsent(known);
         return lazy;
     }
@@ -26,4 +35,7 @@ public final class LazyClaims {
     public void setIfAbsent(Claims rendered) {
         claims.compareAndSet(null, rendered);
     }
+
+/** The claims that came, went or got other marks since the target's previous ones; empty if that is not known, or no longer. */
+public Optional<List<Claim>> changed() { return Optional.ofNullable(changed.get()); }
 }

@@ -148,6 +148,7 @@ final class TargetOutput {
         HandChange hand = applied.hand();
         return Optional.of(new Rendered(
                 after,
+                changed(applied.touched(), after),
                 resolution.overwritten.isEmpty() ? withoutOutput(hand.model(), hand.edits()) : hand.edits(),
                 resolution.overwritten,
                 resolution.transferred.stream().map(Claim::node).toList(),
@@ -155,7 +156,12 @@ final class TargetOutput {
                 records.changes(workspace.command(), target, applied.touched(), before, after)));
     }
 
-    private boolean hasSameMarks(NodeKey node, Claims after) {
+    private List<Claim> changed(Set<NodeKey> touched, Claims after) {
+Stream<Claim> marked = touched.stream().filter(node -> !hasSameMarks(node, after)).flatMap(node -> Stream.ofNullable(after.winner(node))).filter(claim -> !added.contains(claim));
+return Streams.concat(added.stream(), removed.stream(), marked).toList();
+}
+
+private boolean hasSameMarks(NodeKey node, Claims after) {
         return before.preset().contains(node) == after.preset().contains(node)
                 && before.overridden().contains(node) == after.overridden().contains(node);
     }
@@ -184,6 +190,7 @@ final class TargetOutput {
         LoadedModel model = last.served().model();
         return new Rendered(
                 Claims.NONE,
+                List.copyOf(before.all()),
                 withoutOutput(model, TreeEdits.edits(Instance.root(model), last.root(), null)),
                 List.of(),
                 List.of(),
