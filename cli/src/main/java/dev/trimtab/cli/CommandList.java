@@ -35,7 +35,7 @@ final class CommandList implements IHelpSectionRenderer {
             new Job("Change it", "set delete edit apply diff allocate call sims"),
             new Job("Review and undo", "transactions compare blame rollback pending requests approvals"),
             new Job("Connect backends and models", "import drift accounting credentials models migrate"),
-            new Job("Automate", "rollouts workflows loops"),
+            new Job("Automate", "services rollouts workflows loops"),
             new Job("Keep it in Git", "export plan git authority seal recover"),
             new Job("Manage people", "users service-accounts password policy audit"),
             new Job("Operate the server", "backup restore cluster reset-password sd-core plugin-host"));

@@ -43,6 +43,7 @@ import dev.trimtab.cli.loop.LoopsCommand;
 import dev.trimtab.cli.model.ModelsCommand;
 import dev.trimtab.cli.request.RequestsCommand;
 import dev.trimtab.cli.rollout.RolloutCommand;
+import dev.trimtab.cli.service.ServicesCommand;
 import dev.trimtab.cli.sim.SimsCommand;
 import dev.trimtab.cli.target.AccountingCommand;
 import dev.trimtab.cli.target.DriftCommand;
@@ -196,6 +197,7 @@ public final class Main implements Callable<Integer> {
         commands.put("dials", () -> new DialsCommand(terminal));
         commands.put("approvals", () -> RequestsCommand.approvals(terminal));
         commands.put("requests", () -> RequestsCommand.requests(terminal));
+        commands.put("services", () -> ServicesCommand.of(terminal));
         commands.put("loops", () -> LoopsCommand.of(terminal));
         commands.put("watch", () -> new WatchCommand(terminal));
         commands.put("users", () -> AccountsCommand.users(terminal));

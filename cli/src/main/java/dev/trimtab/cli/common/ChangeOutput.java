@@ -34,7 +34,7 @@ public final class ChangeOutput {
         output = new OutputOptions(terminal);
     }
 
-    boolean forPeople() {
+    public boolean forPeople() {
         return output.forPeople();
     }
 

@@ -31,6 +31,7 @@ public final class Grammar {
             entry("requests", List.of("request")),
             entry("rollouts", List.of("rollout")),
             entry("service-accounts", List.of("service-account")),
+            entry("services", List.of("service")),
             entry("sims", List.of("sim")),
             entry("targets", List.of("target")),
             entry("transactions", List.of("transaction")),

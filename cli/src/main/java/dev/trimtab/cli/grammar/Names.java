@@ -33,6 +33,7 @@ public enum Names {
     REPOSITORIES("/api/v1/repositories", "repositories/name"),
     REQUESTS("/api/v1/change-requests", "changeRequests/id"),
     ROLLOUTS("/api/v1/rollouts", "rollouts/deployment"),
+    SERVICES("/api/v1/services", "services/name"),
     SERVICE_ACCOUNTS("/api/v1/service-accounts", "serviceAccounts/name"),
     SIM_CARDS("/api/v1/targets/{target}/data?path=/site&fields=sim-card", "sim-card/sim-id"),
     SITES("/api/v1/targets/{target}/data?path=/site&depth=1", "site-id"),

@@ -35,7 +35,10 @@ public final class LocalCommands {
                 "compare");
     }
 
-    /** Prints the versions of the server's program and of what comes with it. */
+    /** {@code services test}. */
+public static Object testService() { return new ServicesTestCommand(); }
+
+/** Prints the versions of the server's program and of what comes with it. */
     public static void printVersions() throws Exception {
         Program.SERVER.run(List.of("--version"));
     }

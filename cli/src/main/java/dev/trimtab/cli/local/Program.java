@@ -7,6 +7,7 @@ import java.util.List;
 /** A program of the distribution. It prints to the process's own streams, and ends the process itself when it fails. */
 enum Program {
     SERVER("dev.trimtab.app.Main"),
+    SERVICE_TESTS("dev.trimtab.app.ServiceTestMain"),
     DEMO("dev.trimtab.fixtures.demo.DemoMain"),
     SD_CORE("dev.trimtab.adapter.sdcore.SdCoreAdapter"),
     PLUGIN_HOST("dev.trimtab.pluginhost.PluginHost"),

@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The YANG files that the person named, as a model's entry has them. */
-final class YangFiles {
+public final class YangFiles {
     private static final String ENDING = ".yang";
 
     private final List<Path> named;
 
-    YangFiles(List<Path> named) {
+    public YangFiles(List<Path> named) {
         this.named = named;
     }
 
@@ -33,7 +33,7 @@ final class YangFiles {
      * @param implemented names of modules, in which {@code *} stands for any characters; empty for all
      * @throws WrongInputException when a file cannot be read, there is none, or none is of a module that is to be implemented
      */
-    ObjectNode entry(Set<String> implemented) throws IOException {
+    public ObjectNode entry(Set<String> implemented) throws IOException {
         ObjectNode entry = Json.object();
         ArrayNode sources = entry.putArray("source");
         Set<String> unmatched = new LinkedHashSet<>(implemented);

@@ -1,7 +1,7 @@
 package dev.trimtab.plugins;
 
 /** A file of the plugin folder brings no model; the message says why. */
-final class RefusedFileException extends Exception {
+public final class RefusedFileException extends Exception {
     private static final long serialVersionUID = 1;
 
     RefusedFileException(String message) {

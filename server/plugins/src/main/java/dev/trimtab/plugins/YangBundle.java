@@ -29,7 +29,7 @@ import java.util.stream.StreamSupport;
  * [module, ...], "features": {module: [feature, ...]}, "xpath-extensions": [...], "preferred-modules": [module, ...], "quirks":
  * [...]}}, of which name and version have to be there.
  */
-final class YangBundle {
+public final class YangBundle {
     static final String MANIFEST = "model.json";
 
     private static final Set<String> MEMBERS = Set.of(
@@ -38,7 +38,7 @@ final class YangBundle {
     private final long bytesMax;
 
     /** @param bytesMax largest file that is read */
-    YangBundle(long bytesMax) {
+    public YangBundle(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
@@ -47,7 +47,7 @@ final class YangBundle {
         return file.endsWith(MANIFEST) ? Objects.requireNonNull(file.getParent()) : file;
     }
 
-    ModelDescription read(Path path) throws RefusedFileException {
+    public ModelDescription read(Path path) throws RefusedFileException {
         try {
             if (Files.isDirectory(path)) {
                 return describe(path);

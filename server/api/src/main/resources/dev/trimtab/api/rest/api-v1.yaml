@@ -28,6 +28,7 @@ tags:
   - {name: change-requests, description: Changes that wait for reviewers.}
   - {name: approvals, description: Changes that need a second person.}
   - {name: alarms, description: All that needs somebody.}
+  - {name: services, description: Models whose instances configure other targets.}
   - {name: loops, description: Programs that change settings inside guard rails.}
   - {name: models, description: The models that the server has loaded.}
   - {name: events, description: 'What happens, as it happens.'}
@@ -2835,6 +2836,49 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Alarm'}
+  /api/v1/services:
+    get:
+      operationId: listServices
+      tags: [services]
+      summary: List the services
+      responses:
+        <<: *read
+        '200':
+          description: Those of which the caller may read an offer or the definition, by name.
+          content:
+            application/json:
+              schema:
+                title: Services
+                type: object
+                required: [services]
+                properties:
+                  services: {type: array, items: {$ref: '#/components/schemas/Service'}}
+  /api/v1/services/{name}/instances:
+    parameters:
+      - {name: name, in: path, required: true, description: The service., schema: {type: string}}
+    get:
+      operationId: listServiceInstances
+      tags: [services]
+      summary: List the instances of a service with their status
+      parameters:
+        - {name: target, in: query, description: Only those that this target holds., schema: {type: string}}
+        - {name: path, in: query, description: Only the one at this path., schema: {type: string}}
+        - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: The `next` of the page before., schema: {type: string}}
+      responses:
+        <<: *read-one
+        '200':
+          description: Those that the caller may read, by target and path.
+          content:
+            application/json:
+              schema:
+                title: ServiceInstances
+                type: object
+                required: [instances]
+                properties:
+                  instances: {type: array, items: {$ref: '#/components/schemas/ServiceInstance'}}
+                  next: {type: string, description: Left out on the last page.}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/loops:
     get:
       operationId: listLoops
@@ -3331,6 +3375,53 @@ components:
         mayCall: {type: boolean, description: Whether the caller may do that.}
         beneath: {type: array, items: {$ref: '#/components/schemas/Alarm'}, description: Up to 50 alarms that it causes.}
         beneathTotal: {type: integer}
+    Service:
+      type: object
+      required: [name, title, description, model, version, list, allocated, offers]
+      properties:
+        name: {type: string}
+        title: {type: string}
+        description: {type: string}
+        model: {type: string}
+        version: {type: string}
+        list: {type: string, description: The schema path of the instances; empty if there is a problem.}
+        allocated: {type: array, items: {type: string}, description: The leaves below an instance that get a free value.}
+        problem: {type: string, description: The fault of the stored template.}
+        offers:
+          type: array
+          items:
+            title: ServiceOffer
+            type: object
+            required: [target, enterprise, instances, mayWrite]
+            properties:
+              target: {type: string, description: It holds the instances.}
+              enterprise: {type: string}
+              instances: {type: integer}
+              mayWrite: {type: boolean}
+    ServiceStatus:
+      type: string
+      enum: [no-backend, in-sync, not-verified, overruled, overridden, pending, drifted, unreachable, refused, suspended, detached]
+    ServiceInstance:
+      type: object
+      required: [target, path, mode, status, values, targets]
+      properties:
+        target: {type: string}
+        path: {type: string}
+        mode: {type: string, enum: [active, suspended, detached]}
+        status: {$ref: '#/components/schemas/ServiceStatus'}
+        message: {type: string, description: What the status means.}
+        values: {type: integer, description: 'Its claims on all targets, with those of the instances that it writes.'}
+        targets:
+          type: array
+          description: Those that the caller may read. The status counts all.
+          items:
+            title: ServiceInstanceTarget
+            type: object
+            required: [target, status, values]
+            properties:
+              target: {type: string}
+              status: {$ref: '#/components/schemas/ServiceStatus'}
+              values: {type: integer}
     Loop:
       type: object
       description: Its entry in /system/loops, with what the server knows of it.

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /** Gives principals their views of targets. Thread-safe; only {@link #refresh} blocks. */
 public final class ReadService {
@@ -32,6 +33,7 @@ public final class ReadService {
     private static final Path HINTS = Path.parse("/system/hints");
 
     private final Targets targets;
+private volatile Consumer<TargetId> derivedState = _ -> {};
     private final Authorizer authorizer;
     private final Audit audit;
     private volatile BiPredicate<TargetId, List<Path>> backends = (_, _) -> false;
@@ -54,6 +56,7 @@ public final class ReadService {
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}, also when all of it is hidden
      */
     public VisibleTarget read(Principal principal, Action action, TargetId target) {
+ derivedState.accept(target);
         return find(principal, action, target).orElseThrow(() -> {
             if (!authorizer.decide(principal, action, target).allowsAnything()) {
                 audit.record(new AuditEvent(principal, AuditEvent.Action.READ, "read " + target, Outcome.DENIED));
@@ -211,4 +214,7 @@ public final class ReadService {
     public ChangeFeed feed() {
         return targets.feed();
     }
+
+/** Sets who updates the state that follows from a target's configuration before a {@link #read}, so that a writer reads no older one. */
+public void deriveStateWith(Consumer<TargetId> updater) { derivedState = updater; }
 }

@@ -1,18 +1,41 @@
 package dev.trimtab.feature.services;
 
 import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.feature.services.render.ServiceRenderer;
+import dev.trimtab.feature.services.rest.ServiceResource;
+import dev.trimtab.feature.services.status.StatusTracker;
+import dev.trimtab.feature.services.status.TemplateAlarms;
+import java.util.List;
 
 /** Renders service instances into their targets. */
 public final class ServicesFeature implements Feature {
     private final CatalogReader catalogs;
+    private final StatusTracker status;
+    private final ServiceResource resource;
+    private final TemplateAlarms faults;
 
     public ServicesFeature(Platform platform) {
         catalogs = new CatalogReader(platform.models().system().model());
         platform.transactions()
                 .claims()
                 .renderWith(new ServiceRenderer(catalogs, platform.models(), platform.authorizer(), platform.store()));
+        status = new StatusTracker(platform, catalogs);
+        platform.reads().deriveStateWith(status::beforeRead);
+        resource = new ServiceResource(platform, catalogs, status);
+        faults = new TemplateAlarms(catalogs, platform.targets(), platform.models());
     }
+
+@Override public List<Controller> controllers() { return List.of(status); }
+
+@Override public void routes(RestApi api) { resource.addTo(api); }
+
+@Override public List<AlarmSource> alarms() { return List.of(faults); }
+
+@Override public void metrics(Samples samples) { status.metrics(samples); }
 }

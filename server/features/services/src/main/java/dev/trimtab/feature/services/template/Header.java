@@ -53,7 +53,7 @@ public record Header(String title, String description, ModelId model, Map<String
         return Members.of(node, "a target", "model", "version", "name", "labels");
     }
 
-    static ModelId model(Members members) {
+    public static ModelId model(Members members) {
         try {
             var id = new ModelId(members.text("model"), members.text("version"));
             if (id.name().equals(SystemModel.ID.name())) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A mapping of a template whose members are known. */
-record Members(int line, Map<String, Node> all) {
+/** A mapping of a template or a test whose members are known. */
+public record Members(int line, Map<String, Node> all) {
 
-    static Members of(Node node, String what, String... known) {
+    public static Members of(Node node, String what, String... known) {
         Map<String, Node> all = mapping(node, what);
         all.forEach((name, value) -> {
             if (!List.of(known).contains(name)) {
@@ -20,19 +20,19 @@ record Members(int line, Map<String, Node> all) {
         return new Members(node.line(), all);
     }
 
-    Optional<Node> find(String name) {
+    public Optional<Node> find(String name) {
         return Optional.ofNullable(all.get(name));
     }
 
-    Node require(String name) {
+    public Node require(String name) {
         return find(name).orElseThrow(() -> new DocumentException(line, "'" + name + "' is missing"));
     }
 
-    String text(String name) {
+    public String text(String name) {
         return text(require(name));
     }
 
-    static String text(Node node) {
+    public static String text(Node node) {
         if (node instanceof Node.Scalar scalar && !node.isNull()) {
             return scalar.text();
         }
@@ -43,14 +43,14 @@ record Members(int line, Map<String, Node> all) {
                         : "a single value is expected here");
     }
 
-    static Map<String, Node> mapping(Node node, String what) {
+    public static Map<String, Node> mapping(Node node, String what) {
         if (node instanceof Node.Mapping mapping) {
             return mapping.members();
         }
         throw new DocumentException(node.line(), what + " must be a mapping");
     }
 
-    static List<Node> items(Node node, String what) {
+    public static List<Node> items(Node node, String what) {
         if (node instanceof Node.Sequence sequence) {
             return sequence.items();
         }
