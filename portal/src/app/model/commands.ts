@@ -31,7 +31,7 @@ export function commands(operations: Operation[], edits: Edit[], server: Server)
     },
     {
       name: 'gnmic',
-      text: gnmic(edits, `gnmic -a ${hostname}:${GNMI_PORT}${protocol === 'http:' ? ' --insecure' : ''} -u ${word(server.user)} -p "$PASSWORD"`),
+      text: gnmic(edits.filter(edit => !edit.service), `gnmic -a ${hostname}:${GNMI_PORT}${protocol === 'http:' ? ' --insecure' : ''} -u ${word(server.user)} -p "$PASSWORD"`),
       needs: `PASSWORD is a variable of your shell. Each target is a change of its own, and gNMI is expected at port ${GNMI_PORT}${secrets || '.'}`,
     },
   ];

@@ -65,7 +65,7 @@ public final class BlameCommand implements Callable<Integer> {
                     Plain.of(leaf.path("value")),
                     Plain.of(leaf.path("transaction")),
                     by.isMissingNode() ? older : Plain.time(by.path("time")),
-                    Plain.of(by.path("principal")),
+                    Plain.of(by.path("principal")) + (leaf.path("service").asBoolean() ? ", through a service" : ""),
                     Plain.of(by.path("comment"))));
         }
         return table.lines();

@@ -123,7 +123,11 @@ public final class ChangeText {
         for (JsonNode target : targets) {
             lines.add(new Line(Kind.OTHER, target(target)));
             migrated(lines, target);
-            lines.addAll(edits(target.path("edits")));
+            List<JsonNode> all = target.path("edits").valueStream().toList();
+lines.addAll(edits(all.stream().filter(edit -> !edit.has("service")).toList()));
+List<Line> output = edits(all.stream().filter(edit -> edit.has("service")).toList());
+if (!output.isEmpty()) { lines.add(new Line(Kind.OTHER, "  through services:")); lines.addAll(output); }
+if (target.has("only-ownership")) { lines.add(new Line(Kind.OTHER, "  only the ownership of values changes")); }
         }
         return lines;
     }
@@ -148,7 +152,7 @@ public final class ChangeText {
     }
 
     /** The leaves that go, with a minus, and those that come, with a plus. */
-    public static List<Line> edits(JsonNode edits) {
+    public static List<Line> edits(Iterable<JsonNode> edits) {
         List<Line> lines = new ArrayList<>();
         for (JsonNode edit : edits) {
             String path = Plain.of(edit.path("path"));

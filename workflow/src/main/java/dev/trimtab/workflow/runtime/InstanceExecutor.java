@@ -442,11 +442,11 @@ final class InstanceExecutor {
                     state, new Engine.Answer(none, State.Result.UNCHANGED, 0, "there is no transaction"), now());
         }
         runner.watch(kept.instance().id(), Outcomes.present(outcome.transaction(), parts));
-        Optional<Problem> refusal = Outcomes.refusal(outcome.transaction(), parts);
+        Optional<Problem> refusal = Outcomes.refusal(outcome.transaction(), workflow.principal(), parts);
         if (refusal.isPresent()) {
             return engine.refuse(state, refusal.get(), now());
         }
-        List<String> missing = Outcomes.missing(outcome.transaction(), parts);
+        List<String> missing = Outcomes.missing(outcome.transaction(), workflow.principal(), parts);
         if (missing.isEmpty()) {
             boolean isApplied = Outcomes.concernsBackends(outcome.transaction(), parts);
             String word = Outcomes.word(outcome.transaction(), parts);

@@ -1,8 +1,13 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.history.History;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Problem;
@@ -32,7 +37,7 @@ final class Outcomes {
     }
 
     /** The targets whose backends have yet to confirm it. */
-    static List<String> missing(long index, WorkflowServices parts) {
+    static List<String> missing(long index, Principal reader, WorkflowServices parts) {
         CommittedTransaction transaction = transaction(index, parts);
         List<TargetId> applied = answers(transaction, parts).stream()
                 .filter(answer -> !answer.wasRefused())
@@ -40,7 +45,7 @@ final class Outcomes {
                 .toList();
         return transaction.revisions().keySet().stream()
                 .filter(target -> parts.backends().test(target) && !applied.contains(target))
-                .map(TargetId::value)
+                .map(target -> name(target, reader, parts)).distinct()
                 .toList();
     }
 
@@ -60,15 +65,26 @@ final class Outcomes {
     }
 
     /** Why a backend has refused it; it may have taken a later transaction since, with what was left of this one. */
-    static Optional<Problem> refusal(long index, WorkflowServices parts) {
+    static Optional<Problem> refusal(long index, Principal reader, WorkflowServices parts) {
         return answers(transaction(index, parts), parts).stream()
                 .filter(TargetResult::wasRefused)
                 .findFirst()
                 .map(answer -> Problem.standard(
-                        "communication", 502, "the backend of " + answer.target() + " refused: " + answer.message()));
+                        "communication", 502, "the backend of " + name(answer.target(), reader, parts) + " refused: " + reason(answer, reader, parts)));
     }
 
-    private static List<TargetResult> answers(CommittedTransaction transaction, WorkflowServices parts) {
+    private static String name(TargetId target, Principal reader, WorkflowServices parts) {
+return parts.reads().find(reader, Action.READ, target).isPresent() ? target.value() : "a hidden target";
+}
+
+/** A reason may name any place, and services write where the workflow has no rights. */
+private static String reason(TargetResult answer, Principal reader, WorkflowServices parts) {
+TargetChange change = History.find(answer.index(), parts.store()).targets().get(answer.target());
+boolean isHidden = change != null && change.isOnlyOfServices() && parts.reads().find(reader, Action.READ, answer.target()).filter(target -> target.visibility().seesAllOf(Path.ROOT)).isEmpty();
+return isHidden ? "the reason is shown to those who may read all of the target" : answer.message();
+}
+
+private static List<TargetResult> answers(CommittedTransaction transaction, WorkflowServices parts) {
         return parts.outcomes().of(transaction.index(), transaction.revisions());
     }
 }

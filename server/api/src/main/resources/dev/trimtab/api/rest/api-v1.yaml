@@ -3906,6 +3906,7 @@ components:
         backends: {type: array, description: 'How it stands at each backend, where the target has more than its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
         reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
+        only-ownership: {type: boolean, description: True if services changed who owns values and no value. Only where one transaction is read.}
         migrated: {$ref: '#/components/schemas/ApiMigrated'}
     TriedOperations:
       type: object
@@ -4080,6 +4081,7 @@ components:
               path: {type: string}
               before: {description: Left out where nothing is there.}
               after: {description: Left out where nothing would be there.}
+              service: {type: boolean, description: True if it is the output of a service.}
         migrations:
           type: array
           description: Targets that would get another model; left out where there are none.
@@ -4167,6 +4169,7 @@ components:
             type: object
             required: [path, value]
             properties:
+              service: {type: boolean, description: True if a service made it in that transaction.}
               path: {type: string}
               value: {$ref: '#/components/schemas/Value'}
               transaction: {type: integer, format: int64}

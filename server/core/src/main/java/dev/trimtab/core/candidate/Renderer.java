@@ -1,10 +1,12 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.claim.Claims;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -25,7 +27,10 @@ public interface Renderer {
      */
     Map<TargetId, Rendered> render(Workspace workspace);
 
-    /** The claims on all targets that have any, from committed configurations. */
+    /** The leaves of a target's model that templates allocate. It does not fail. */
+Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target);
+
+/** The claims on all targets that have any, from committed configurations. */
     Map<TargetId, Claims> renderAll(Function<TargetId, Optional<Configuration>> committed);
 
     /** The whole tree of a target. */

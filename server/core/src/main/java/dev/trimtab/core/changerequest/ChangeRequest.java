@@ -1,5 +1,6 @@
 package dev.trimtab.core.changerequest;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.changeset.ChangeSet;
 import dev.trimtab.core.changeset.SubmittedSets.Submitted;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param isByPerson false for a service account, a workflow or Git. It is not known who is behind those, so two people have to approve.
  * @param digest of the {@link Difference}; never shown
  * @param hasGuesses whether the author cannot read all that it writes
+ * @param targets without those that only services change
  * @param needs the rules that it falls under, each with its approver groups; none if {@linkplain #reviewerCommits a reviewer commits it}
  * @param draft null if the author sends the change again by itself
  * @param committed when the change was made; null before that
+ * @param outputs the targets that only services change and that rules protect, each with the names of those rules; the author may not know them
  */
 public record ChangeRequest(
         String id,
@@ -38,7 +42,12 @@ public record ChangeRequest(
         SortedMap<String, Set<String>> needs,
         @Nullable Draft draft,
         List<Decision> decisions,
-        @Nullable Instant committed) {
+        @Nullable Instant committed, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> outputs) {
+
+public ChangeRequest {
+outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
+}
+
     /** How long after it was made it can be approved and committed. */
     public static final Duration LIFETIME = Duration.ofDays(7);
 
@@ -89,8 +98,7 @@ public record ChangeRequest(
                 set.targets().stream().map(TargetId::value).toList(),
                 Collections.emptySortedMap(),
                 new Draft(set.id(), 0, false),
-                List.of(),
-                null);
+                List.of(), null, Map.of());
     }
 
     /** Whether one of its author's reviewers commits it in their own name. Otherwise its author does, once it is approved. */
@@ -98,7 +106,12 @@ public record ChangeRequest(
         return needs.isEmpty();
     }
 
-    boolean madeBy(Principal principal) {
+    /** The targets of {@link #outputs} that one has to read to approve for a group. */
+public List<TargetId> outputsFor(String group) {
+return outputs.entrySet().stream().filter(output -> output.getValue().stream().anyMatch(rule -> needs.getOrDefault(rule, Set.of()).contains(group))).map(output -> new TargetId(output.getKey())).toList();
+}
+
+boolean madeBy(Principal principal) {
         return principal.subject().equals(author);
     }
 
@@ -143,6 +156,6 @@ public record ChangeRequest(
 
     private ChangeRequest with(List<Decision> all, @Nullable Instant time) {
         return new ChangeRequest(
-                id, author, isByPerson, comment, created, digest, hasGuesses, targets, needs, draft, all, time);
+                id, author, isByPerson, comment, created, digest, hasGuesses, targets, needs, draft, all, time, outputs);
     }
 }

@@ -144,7 +144,7 @@ public final class ChangeRequests {
         }
         var visible = new VisibleChanges(services.models(), services.authorizer());
         Map<TargetId, TargetChange> seen = new TreeMap<>();
-        requests.changes(request).forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
+        visible.withoutHiddenOutput(requests.changes(request), principal).forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
         return seen;
     }
 
@@ -167,7 +167,7 @@ public final class ChangeRequests {
                             approves,
                             services.clock().instant(),
                             comment,
-                            RequestAccess.groups(principal, stored.request())));
+                            access.groups(principal, stored)));
             if (next.reviewerCommits()) {
                 if (approves) {
                     throw precondition("request " + id + " needs no approval; a reviewer commits or rejects it");
@@ -197,7 +197,7 @@ public final class ChangeRequests {
             String why = request.reviewerCommits()
                     ? "is none of its reviewers"
                     : RequestAccess.isPerson(principal)
-                            ? "is in none of its approver groups"
+                            ? "is in none of its approver groups" + (request.outputs().isEmpty() ? "" : ", or may not read what their rules protect")
                             : "is not signed in as a person";
             throw new Failure.Denied("somebody else has to decide on request " + request.id() + ": "
                             + principal.subject() + " " + (request.madeBy(principal) ? "has made it" : why))

@@ -1,5 +1,6 @@
 package dev.trimtab.core.changerequest;
 
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.admission.Write;
@@ -56,7 +57,14 @@ public record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<Ta
         return all;
     }
 
-    /** Equal for the same values before and after, whatever else has changed. It is never shown: secrets are in it. */
+    /** Its targets without those that only services change; all of them if there are no others. */
+public SortedSet<TargetId> ownTargets() {
+SortedSet<TargetId> own = new TreeSet<>(guesses.keySet());
+own.addAll(Maps.filterValues(changes, change -> !change.isOnlyOfServices()).keySet());
+return own.isEmpty() ? targets() : own;
+}
+
+/** Equal for the same values before and after, whatever else has changed. It is never shown: secrets are in it. */
     String digest() {
         Hasher hasher = Hashing.sha256().newHasher();
         Consumer<String> add = text -> hasher.putInt(text.length()).putUnencodedChars(text);
@@ -82,7 +90,7 @@ public record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<Ta
                         keys.put(edit, (edit instanceof Edit.Put ? "put " : "delete ") + sortKey(edit.path(), model)));
         List<Edit> edits =
                 change.edits().stream().sorted(Comparator.comparing(keys::get)).toList();
-        return new TargetChange(change.model(), change.revision(), edits, change.migrated());
+        return new TargetChange(change.model(), change.revision(), edits, change.migrated(), change.requested());
     }
 
     private static String sortKey(Path path, LoadedModel model) {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.changerequest;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Principal;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -45,8 +47,8 @@ public final class Filing {
 
     /** Lets a change pass with an approval of exactly its difference, which it uses up; diverts any other. A dry run uses none. */
     public Verdict admit(
-            Write write, Difference difference, SortedMap<String, Set<String>> rules, List<TargetId> targets) {
-        var needed = new Referral(this, difference, rules, targets, List.of());
+            Write write, Difference difference, SortedMap<String, Set<String>> rules, Map<TargetId, Set<String>> concerned) {
+        var needed = new Referral(this, difference, rules, concerned, List.of());
         Command command = write.command();
         String digest = needed.difference().digest();
         return requests.ofApproval().stream()
@@ -68,7 +70,7 @@ public final class Filing {
     public Verdict refer(Write write, List<Operation> operations) {
         Difference difference = Difference.of(write, services.authorizer());
         return new Verdict.Divert(new Referral(
-                this, difference, Collections.emptySortedMap(), List.copyOf(difference.targets()), operations));
+                this, difference, Collections.emptySortedMap(), Maps.toMap(difference.targets(), _ -> Set.of()), operations));
     }
 
     /** It replaces the author's earlier ones for the same leaves and targets; an equal one stays as it is. Returns its id. */
@@ -112,8 +114,27 @@ public final class Filing {
         return request(author, changeSet, comment, false);
     }
 
-    /** Asks for the approval of a command, which is kept as a change set. */
-    public View request(Command command) {
+    /** Asks for the approval of a command. It is kept as a change set, unless that would make another difference. */
+public View request(Command command) {
+return ofUndoAlone(command).map(needed -> file(command.principal(), command.comment(), needed, null))
+.map(stored -> new View(stored.request(), stored.status(), false, true)).orElseGet(() -> requestAsChangeSet(command));
+}
+
+/** Services tell an undo from its operations: only the undo gives adopted values back, for example. */
+private Optional<Referral> ofUndoAlone(Command command) {
+return !command.isUndo() ? Optional.empty() : Referral.among(services.transactions().commit(command.asDryRun()).objections())
+.filter(undo -> undo.difference().changes().values().stream().anyMatch(change -> change.requested().isPresent()) && !isSameAsPlain(command, undo));
+}
+
+private boolean isSameAsPlain(Command command, Referral undo) {
+try {
+return examine(command.principal(), command.operations()).filter(plain -> plain.difference().digest().equals(undo.difference().digest())).isPresent();
+} catch (FailureException _) {
+return false;
+}
+}
+
+private View requestAsChangeSet(Command command) {
         Principal author = command.principal();
         ChangeSets sets = services.changeSets();
         String comment = command.comment();
@@ -174,11 +195,9 @@ public final class Filing {
                 services.clock().instant(),
                 difference.digest(),
                 !difference.guesses().isEmpty(),
-                difference.targets().stream().map(TargetId::value).toList(),
+                difference.ownTargets().stream().map(TargetId::value).toList(),
                 needed.rules(),
-                draft,
-                List.of(),
-                null);
+                draft, List.of(), null, needed.outputs());
         requests.add(request, difference.changes());
         return requests.find(request.id()).orElseThrow(() -> ChangeRequests.notFound(request.id()));
     }
@@ -204,7 +223,7 @@ public final class Filing {
         boolean isGit = author.source() == Source.GIT;
         if (isGit
                 && !isWhole
-                && needed.targets().size() < needed.difference().targets().size()) {
+                && needed.outputs().isEmpty() && needed.targets().size() < needed.difference().ownTargets().size()) {
             return refusal(
                     needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
         }
@@ -233,7 +252,7 @@ public final class Filing {
     }
 
     private static boolean isAbout(ChangeRequest request, Referral needed) {
-        return needed.targets().stream().map(TargetId::value).anyMatch(request.targets()::contains);
+        return needed.targets().stream().map(TargetId::value).anyMatch(target -> request.targets().contains(target) || request.outputs().containsKey(target));
     }
 
     /** Asks for the approval of all of a command of Git, also of its targets that need none. Gives what its author is told. */

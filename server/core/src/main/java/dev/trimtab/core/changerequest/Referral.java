@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,14 +22,14 @@ import java.util.stream.Stream;
  * Diverts a change to reviewers.
  *
  * @param rules that it falls under, each with its approver groups; none if a reviewer commits it
- * @param targets those in which it changes what a rule protects
+ * @param concerned the targets in which it changes what a rule protects, each with the names of those rules
  * @param operations what a reviewer commits; none if the author does
  */
 public record Referral(
         Filing filing,
         Difference difference,
         SortedMap<String, Set<String>> rules,
-        List<TargetId> targets,
+        Map<TargetId, Set<String>> concerned,
         List<Operation> operations)
         implements Diversion {
     /** The one that asks for an approval, among the objections to a dry run. */
@@ -40,7 +41,17 @@ public record Referral(
                 .findFirst();
     }
 
-    @Override
+    public List<TargetId> targets() { return List.copyOf(concerned.keySet()); }
+
+/** As {@link ChangeRequest#outputs}. */
+Map<String, Set<String>> outputs() {
+Map<String, Set<String>> outputs = new TreeMap<>();
+concerned.forEach((target, names) -> outputs.put(target.value(), names));
+difference.ownTargets().forEach(target -> outputs.remove(target.value()));
+return outputs;
+}
+
+@Override
     public String describe() {
         return rules.isEmpty() ? "the change waits for a reviewer, who commits it" : needs(rules);
     }
@@ -69,8 +80,7 @@ public record Referral(
 
     static String waits(ChangeRequest request) {
         return "it waits as request " + request.id()
-                + (request.draft() == null
-                        ? ""
+                + (request.draft() == null ? (request.isByPerson() ? "; send the same change again once it is approved" : "")
                         : ", and 'trimtab approvals commit " + request.id() + "' makes it once it is approved");
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who sees a change request, and who decides on it. It is seen by its author, and by whoever may read all of its difference. */
+/** Who sees a change request, and who decides on it. It is seen by its author, and by whoever may read all of its difference but the output of services. */
 record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequests.Reviewers reviewers) {
     /** How people sign in. Service tokens and certificates are for programs. */
     private static final Set<String> OF_PEOPLE = Set.of("password", "token", "oidc");
@@ -39,7 +39,7 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
                         .of(request.author())
                         .filter(all -> all.test(principal))
                         .isPresent()
-                : isPerson(principal) && !groups(principal, request).isEmpty();
+                : isPerson(principal) && !groups(principal, stored).isEmpty();
         boolean standsIn = !request.reviewerCommits()
                 && isPerson(principal)
                 && !request.isByPerson()
@@ -60,9 +60,11 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
                                 authorizer.decide(principal, action, target).allowsAnything()));
     }
 
-    private boolean mayDoAll(Principal principal, Action action, Stored stored) {
+    private boolean mayDoAll(Principal principal, Action action, Stored stored) { return mayDoAll(principal, action, stored, stored.request().targets().stream().map(TargetId::new).toList()); }
+
+private boolean mayDoAll(Principal principal, Action action, Stored stored, List<TargetId> targets) {
         Supplier<Map<TargetId, List<Path>>> places = Suppliers.memoize(() -> requests.places(stored));
-        return stored.request().targets().stream().map(TargetId::new).allMatch(target -> {
+        return targets.stream().allMatch(target -> {
             PolicyDecision decision = authorizer.decide(principal, action, target);
             return decision.isEverything()
                     || (decision.allowsAnything()
@@ -72,11 +74,10 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
         });
     }
 
-    /** The approver groups of a request that a principal is in. */
-    static Set<String> groups(Principal principal, ChangeRequest request) {
-        return request.needs().values().stream()
+    /** The approver groups of a request that a principal is in, and whose rules protect no output that is hidden from them. */
+Set<String> groups(Principal principal, Stored stored) { return stored.request().needs().values().stream()
                 .flatMap(Set::stream)
-                .filter(principal.groups()::contains)
+                .filter(principal.groups()::contains).filter(group -> mayDoAll(principal, Action.READ, stored, stored.request().outputsFor(group)))
                 .collect(Collectors.toSet());
     }
 

@@ -17,6 +17,8 @@ import java.util.Map;
  * @param effects what it does that an undo cannot repair; empty in the answer to a repeated request
  * @param isUndo whether it takes a transaction back; false in the answer to a repeated request
  * @param objections of a dry run: why the same command would not be committed as it is
+ * @param hidden the targets that only services changed, and of which the principal may not read all. Never shown; for waiting.
+ *     Those of which they may read nothing are not in {@code targets}
  */
 public record CommitResult(
         long index,
@@ -25,36 +27,38 @@ public record CommitResult(
         List<Allocated> allocated,
         List<DestructiveEffect> effects,
         boolean isUndo,
-        List<Objection> objections) {
+        List<Objection> objections, Map<TargetId, Revision> hidden) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
         effects = List.copyOf(effects);
-        objections = List.copyOf(objections);
+        objections = List.copyOf(objections); hidden = Map.copyOf(hidden);
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
-        this(index, time, targets, List.of(), List.of(), false, List.of());
+        this(index, time, targets, List.of(), List.of(), false, List.of(), Map.of());
     }
 
     public CommitResult withAllocated(List<Allocated> values) {
-        return new CommitResult(index, time, targets, values, effects, isUndo, objections);
+        return new CommitResult(index, time, targets, values, effects, isUndo, objections, hidden);
     }
 
     public CommitResult withTargets(Map<TargetId, TargetChange> others) {
-        return new CommitResult(index, time, others, allocated, effects, isUndo, objections);
+        return new CommitResult(index, time, others, allocated, effects, isUndo, objections, hidden);
     }
 
-    public CommitResult withEffects(List<DestructiveEffect> others) {
-        return new CommitResult(index, time, targets, allocated, others, isUndo, objections);
+    public CommitResult withHidden(Map<TargetId, Revision> others) { return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, others); }
+
+public CommitResult withEffects(List<DestructiveEffect> others) {
+        return new CommitResult(index, time, targets, allocated, others, isUndo, objections, hidden);
     }
 
     public CommitResult asUndo(boolean undoes) {
-        return new CommitResult(index, time, targets, allocated, effects, undoes, objections);
+        return new CommitResult(index, time, targets, allocated, effects, undoes, objections, hidden);
     }
 
     public CommitResult withObjections(List<Objection> others) {
-        return new CommitResult(index, time, targets, allocated, effects, isUndo, others);
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, others, hidden);
     }
 
     /** Throws the first denial of a dry run, but for those of some checks. */

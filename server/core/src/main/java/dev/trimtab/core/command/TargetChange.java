@@ -2,9 +2,14 @@ package dev.trimtab.core.command;
 
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a transaction changed in one target.
@@ -41,7 +46,23 @@ public record TargetChange(
         return migrated.isEmpty() && requested.filter(List::isEmpty).isPresent();
     }
 
-    /** The edits for people to read: without those that only carry a configuration over to another model. */
+    /** Whether values have other owners now, and none has changed. */
+public boolean isOnlyOfOwners() { return migrated.isEmpty() && requested.isPresent() && edits.isEmpty(); }
+
+/** Tests whether a node that it changes is the output of services: the command asked for nothing at, above or below it. */
+public Predicate<Path> serviceOutput() {
+if (requested.isEmpty() || migrated.isPresent()) { return _ -> false; }
+Set<Path> own = requested.get().stream().map(Edit::path).collect(Collectors.toSet());
+Set<Path> aboveOwn = own.stream().flatMap(TargetChange::atAndAbove).collect(Collectors.toSet());
+return node -> !aboveOwn.contains(node) && atAndAbove(node).noneMatch(own::contains);
+}
+
+/** Above an entry is its list as a whole, which an edit can write too. */
+private static Stream<Path> atAndAbove(Path node) {
+return Stream.iterate(node, at -> !at.isRoot(), Path::parent).flatMap(at -> Stream.of(at, at.parent().child(at.elements().getLast().name())));
+}
+
+/** The edits for people to read: without those that only carry a configuration over to another model. */
     public List<Edit> ownEdits() {
         return migrated.filter(one -> !one.isWhole()).map(Migrated::edits).orElse(edits);
     }

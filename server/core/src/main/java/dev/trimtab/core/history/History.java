@@ -287,7 +287,7 @@ public final class History {
             TargetChange seen = seesRemoved || !target.equals(TargetId.SYSTEM)
                     ? visible.of(change, principal, target)
                     : visible.of(change, principal, target, reader -> earlier.ofSystem(reader, transaction.index()));
-            if (!seen.edits().isEmpty()) {
+            if (!seen.edits().isEmpty() || seen.isOnlyOfOwners()) {
                 targets.put(target, seen);
             }
         });

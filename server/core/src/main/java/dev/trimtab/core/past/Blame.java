@@ -25,6 +25,7 @@ public record Blame(VisibleTarget target, List<Leaf> leaves, List<Transaction> t
      *
      * @param json its value
      * @param transaction index of the one that set it last; 0 for an older one than were looked at
+     * @param isOfService whether a service made it in that transaction
      */
-    public record Leaf(Path path, String json, long transaction) {}
+    public record Leaf(Path path, String json, long transaction, boolean isOfService) {}
 }

@@ -18,9 +18,11 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -31,6 +33,7 @@ final class BlameSearch {
     private final Models models;
     private final Set<Path> open;
     private final Map<Path, Long> found = new HashMap<>();
+private final Set<Path> ofServices = new HashSet<>();
 
     /** @param open the leaves to find; those that are found are removed */
     BlameSearch(Models models, Set<Path> open) {
@@ -38,7 +41,9 @@ final class BlameSearch {
         this.open = open;
     }
 
-    boolean isDone() {
+    boolean isOfService(Path leaf) { return ofServices.contains(leaf); }
+
+boolean isDone() {
         return open.isEmpty();
     }
 
@@ -55,14 +60,15 @@ final class BlameSearch {
     boolean look(long transaction, TargetChange change) {
         LoadedModel model = models.require(change.model()).model();
         Map<Path, String> carriedOver = change.migrated().map(this::before).orElse(Map.of());
-        int openBefore = open.size();
+        Predicate<Path> isOutput = change.serviceOutput();
+int openBefore = open.size();
         for (Edit edit : change.edits()) {
             if (edit instanceof Edit.Put put && !Annotations.isAt(put.path())) {
                 Instance at = PathResolver.logged(model, put.path());
                 Map<Path, String> before = put.before() == null ? carriedOver : leaves(model, at, put.before());
                 leaves(model, at, put.json()).forEach((leaf, json) -> {
                     if (!json.equals(before.get(leaf)) && open.remove(leaf)) {
-                        found.put(leaf, transaction);
+                        found.put(leaf, transaction); if (isOutput.test(leaf)) { ofServices.add(leaf); }
                     }
                 });
             }

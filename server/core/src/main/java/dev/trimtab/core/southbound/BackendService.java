@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
@@ -24,6 +25,7 @@ import dev.trimtab.model.Violation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,21 +71,23 @@ public final class BackendService {
      * @throws dev.trimtab.engine.failure.FailureException with {@code Refused} when it was to be undone
      */
     public Awaited await(CommitResult commit, Duration wait, @Nullable Principal undoing) {
-        List<TargetResult> results;
+        Map<TargetId, Revision> revisions = new HashMap<>(commit.revisions());
+revisions.putAll(commit.hidden());
+List<TargetResult> results;
         try {
-            results = backends.awaitResults(commit.index(), commit.revisions(), wait);
+            results = backends.awaitResults(commit.index(), revisions, wait);
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return new Awaited(List.of(), false);
+            Thread.currentThread().interrupt(); return new Awaited(new HiddenResults(commit).of(List.of(), revisions.keySet()), false);
         }
-        Set<TargetId> missing = new HashSet<>(commit.targets().keySet());
-        for (TargetResult result : results) {
-            missing.remove(result.target());
+        Set<TargetId> missing = new HashSet<>(Sets.filter(revisions.keySet(), backends::drives));
+results.forEach(result -> missing.remove(result.target()));
+List<TargetResult> shown = new HiddenResults(commit).of(results, missing);
+for (TargetResult result : shown) {
             if (undoing != null && result.wasRefused()) {
                 throw transactions.undo(undoing, result).asException();
             }
         }
-        return new Awaited(results, missing.stream().noneMatch(backends::drives));
+        return new Awaited(shown, missing.isEmpty());
     }
 
     /**

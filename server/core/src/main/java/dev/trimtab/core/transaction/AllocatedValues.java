@@ -4,6 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.command.Allocated;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
@@ -12,10 +13,15 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.CanonicalPaths;
+import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ServedModel;
@@ -27,6 +33,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
@@ -36,7 +45,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
  * edits, so a request that is repeated with its idempotency key gets the same answer. A value that was kept is in no edit, and is
  * taken from the target.
  */
-record AllocatedValues(Models models, Targets targets, Authorizer authorizer) {
+record AllocatedValues(Models models, Targets targets, Authorizer authorizer, ClaimIndex claims) {
 
     List<Allocated> of(Command command, Map<TargetId, TargetChange> changes) {
         Map<TargetId, Values> byTarget = new HashMap<>();
@@ -48,8 +57,36 @@ record AllocatedValues(Models models, Targets targets, Authorizer authorizer) {
                         .ifPresent(found::add);
             }
         }
-        return found;
-    }
+        if (changes.values().stream().noneMatch(change -> change.requested().isPresent())) { return found; }
+return Stream.concat(found.stream(), ofTemplates(command.principal(), changes)).distinct().toList();
+}
+
+/** The values that instances got for the leaves which their templates allocate. */
+private Stream<Allocated> ofTemplates(Principal principal, Map<TargetId, TargetChange> changes) {
+NormalizedNode system = targets.require(TargetId.SYSTEM).snapshot().root();
+List<Allocated> found = new ArrayList<>();
+new TreeMap<>(changes).forEach((target, change) -> {
+Set<SchemaNode> leaves = claims.renderer().map(renderer -> renderer.allocatedLeaves(system, target)).orElse(Set.of());
+if (!leaves.isEmpty()) {
+var values = new Values(principal, target, change);
+models.findLoaded(change.model()).ifPresent(served -> written(served.model(), change, leaves).forEach(path -> values.at(path).ifPresent(found::add)));
+}
+});
+return found.stream();
+}
+
+private static List<Path> written(LoadedModel model, TargetChange change, Set<SchemaNode> leaves) {
+List<Path> paths = new ArrayList<>();
+for (Edit edit : change.requestedEdits()) {
+Instance at = PathResolver.logged(model, edit.path());
+if (edit instanceof Edit.Put put && leaves.stream().anyMatch(leaf -> at.schema().path().contains(leaf.path()))) {
+Leaves.walk(at, TreeEdits.decode(model, at, put.json()), JsonWriter.Options.STRICT, Visibility.ALL, Existence.STORED, (path, schema, _) -> {
+if (leaves.contains(schema) && !schema.isSecret() && !path.hasWildcard()) { paths.add(path); }
+});
+}
+}
+return paths;
+}
 
     /** The leaves of one target after the command. */
     private final class Values {

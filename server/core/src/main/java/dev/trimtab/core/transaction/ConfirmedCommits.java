@@ -300,8 +300,7 @@ public final class ConfirmedCommits {
     private String problem(Principal principal, FailureException reason) {
         return EarlierTargets.areShownTo(principal, authorizer)
                 ? new VisibleFailures(authorizer)
-                        .of(principal, reason)
-                        .failure()
+                        .of(principal, reason.failure())
                         .message()
                 : "the undo is invalid; an administrator sees why";
     }

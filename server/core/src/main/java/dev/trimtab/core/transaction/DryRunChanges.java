@@ -48,7 +48,7 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
     Map<TargetId, TargetChange> of(Command command, Map<TargetId, TargetChange> changes) {
         Principal principal = command.principal();
         Map<TargetId, TargetChange> seen = new HashMap<>();
-        changes.forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
+        visible.withoutHiddenOutput(changes, principal).forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
         command.operations().stream()
                 .filter(operation -> !(operation instanceof Operation.Require))
                 .collect(Collectors.groupingBy(Operation::target))

@@ -2,6 +2,7 @@ package dev.trimtab.core.transaction;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
@@ -77,7 +78,8 @@ import org.slf4j.LoggerFactory;
 public final class TransactionService implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TransactionService.class);
     private final ConfigStore store;
-    private final DryRunChanges dryRuns;
+    private final VisibleChanges visible;
+private final DryRunChanges dryRuns;
     private final AllocatedValues allocated;
     private final EarlierTargets earlierTargets;
     private final Models models;
@@ -118,8 +120,8 @@ public final class TransactionService implements AutoCloseable {
             TransactionSettings settings) {
         this.audit = new CommandAudit(audit);
         this.store = store;
-        this.dryRuns = new DryRunChanges(new VisibleChanges(models, authorizer), targets, authorizer, store.jumps());
-        this.allocated = new AllocatedValues(models, targets, authorizer);
+        this.visible = new VisibleChanges(models, authorizer);
+this.dryRuns = new DryRunChanges(visible, targets, authorizer, store.jumps());
         this.earlierTargets = new EarlierTargets(store, models);
         this.models = models;
         this.plugins = plugins;
@@ -135,7 +137,8 @@ public final class TransactionService implements AutoCloseable {
                 clock,
                 new IdempotencyKeys(settings.idempotencyKeysMax()),
                 settings);
-        this.queue = new CommitThread(committer, settings);
+        this.allocated = new AllocatedValues(models, targets, authorizer, committer.claims());
+this.queue = new CommitThread(committer, settings);
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.effects = new DestructiveEffects(targets, authorizer);
@@ -260,14 +263,14 @@ public final class TransactionService implements AutoCloseable {
         } catch (FailureException refusal) {
             observer.answered(stopwatch.stages(), 0, refusal.failure());
             audit.failed(command, action, refusal.failure(), rights.isHidden(command));
-            throw failures.of(command.principal(), refusal);
+            throw failures.of(command, refusal);
         }
     }
 
     private CommitResult withVisibleEffects(Command command, CommitResult result) {
         return result.effects().isEmpty()
                 ? result
-                : result.withEffects(effects.seenBy(command.principal(), result.effects()));
+                : result.withEffects(effects.seenBy(command.principal(), result.effects(), result.targets().keySet()));
     }
 
     /**
@@ -282,7 +285,7 @@ public final class TransactionService implements AutoCloseable {
                     dryRun, carryOut(dryRun, rights.check(dryRun), IdempotencyKey.NONE, () -> false, new Stopwatch()));
         } catch (FailureException e) {
             audit.failed(dryRun, AuditEvent.Action.CHANGE, e.failure(), rights.isHidden(dryRun));
-            throw failures.of(command.principal(), e);
+            throw failures.of(command, e);
         }
     }
 
@@ -320,14 +323,13 @@ public final class TransactionService implements AutoCloseable {
             try {
                 CommitResult committed = queue.commit(pending);
                 // It is committed, so nothing may refuse it any more.
-                CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> committed
-                        .withAllocated(allocated.of(command, committed.targets()))
+                CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> visible.of(committed, command.principal()).withAllocated(allocated.of(command, committed.targets()))
                         .asUndo(command.isUndoForAdapters())
                         .withEffects(effects.of(
                                 command, requireNonNull(pending.parts().get()), removals)));
                 return command.dryRun()
                         ? result.withTargets(dryRuns.of(command, result.targets()))
-                                .withObjections(failures.ofObjections(command.principal(), result.objections()))
+                                .withObjections(failures.ofObjections(command, result.objections()))
                         : result;
             } catch (AdmissionChain.NotAdmittedException e) {
                 throw admission().answer(command, e);
@@ -362,7 +364,7 @@ public final class TransactionService implements AutoCloseable {
      */
     public Optional<CommitResult> earlier(Principal principal, String idempotencyKey) {
         try {
-            return committer.earlier(principal, idempotencyKey, settings.commitTimeout());
+            return committer.earlier(principal, idempotencyKey, settings.commitTimeout()).map(result -> visible.of(result, principal));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw PendingCommand.GIVEN_UP.asException();
@@ -402,7 +404,7 @@ public final class TransactionService implements AutoCloseable {
             try {
                 Preview preview = committer.previews().of(allowed, mistakes, answers);
                 return preview.seen(
-                        dryRuns.of(allowed, preview.changes()), mistaken -> failures.of(command.principal(), mistaken));
+                        dryRuns.of(allowed, preview.changes()), mistaken -> failures.of(command, mistaken));
             } catch (UnansweredException e) {
                 answers = answers.with(e.questions());
             }
@@ -412,7 +414,7 @@ public final class TransactionService implements AutoCloseable {
 
     /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
     public List<DestructiveEffect> effects(Principal principal, Preview preview) {
-        return effects.seenBy(principal, effects.of(preview));
+        return effects.seenBy(principal, effects.of(preview), preview.changes().keySet());
     }
 
     /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */
@@ -500,7 +502,7 @@ public final class TransactionService implements AutoCloseable {
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         Command command = rollback.command(request);
-        if (transaction.targets().keySet().stream().anyMatch(isGone)
+        if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyOfServices()).keySet().stream().anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)
                 || !rights.mayDoAll(command, Action.WRITE)) {
             // Without the places: the history does not show all of them to everybody.
@@ -525,8 +527,7 @@ public final class TransactionService implements AutoCloseable {
                             () -> rollBack(RollbackCommand.automatic(principal, refusal.index(), reason), () -> false));
             return new Failure.Refused(refusal.target(), refusal.index(), refusal.message(), undone.index());
         } catch (FailureException e) {
-            String why = refusal.message() + "; it could not be undone: "
-                    + e.failure().message();
+            String why = refusal.message() + "; it could not be undone: " + failures.of(principal, e.failure()).message();
             return new Failure.Refused(refusal.target(), refusal.index(), why, 0);
         }
     }

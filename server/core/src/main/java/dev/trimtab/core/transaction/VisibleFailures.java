@@ -6,6 +6,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
@@ -38,30 +39,44 @@ record VisibleFailures(Authorizer authorizer) {
             "(.*?: it (?:is taken|overlaps|is not in|is the network or broadcast address of))(?: \\S+)? at (/.*)",
             Pattern.DOTALL);
 
-    FailureException of(Principal principal, FailureException thrown) {
-        if (thrown instanceof MistakesException all) {
-            return new MistakesException(of(principal, all.failure()), of(principal, all.mistakes()));
-        }
-        return thrown.failure() instanceof Failure.Invalid
-                ? of(principal, thrown.failure()).asException()
-                : thrown;
-    }
+    
 
-    List<Objection> ofObjections(Principal principal, List<Objection> objections) {
+    /** A hidden target that only the command's services reach is not named: the command's first target stands in. */
+FailureException of(Command command, FailureException thrown) {
+if (thrown instanceof MistakesException all) { return new MistakesException(of(command, all.failure()), of(command, all.mistakes())); }
+return thrown.failure() instanceof Failure.Invalid || thrown.failure() instanceof Failure.NoRoom ? of(command, thrown.failure()).asException() : thrown;
+}
+
+private Failure of(Command command, Failure failure) {
+return switch (failure) {
+case Failure.Invalid(TargetId target, List<Violation> violations) when isHidden(command, target) -> new Failure.Invalid(standIn(command), violations.stream().map(VisibleFailures::somewhere).toList());
+case Failure.NoRoom(TargetId target, var _) when isHidden(command, target) -> new Failure.NoRoom(standIn(command), "there is no room for this change at " + SOMEWHERE + "; an administrator sees why");
+default -> of(command.principal(), failure);
+};
+}
+
+private boolean isHidden(Command command, TargetId target) {
+return !authorizer.decide(command.principal(), Action.READ, target).allowsAnything() && !command.operations().isEmpty() && !command.expected().containsKey(target)
+ && command.operations().stream().noneMatch(operation -> operation.target().equals(target));
+}
+
+private static TargetId standIn(Command command) { return command.operations().getFirst().target(); }
+
+List<Objection> ofObjections(Command command, List<Objection> objections) {
         return objections.stream()
                 .map(one -> one instanceof Objection.Denial(Check check, FailureException refusal)
-                        ? new Objection.Denial(check, of(principal, refusal))
+                        ? new Objection.Denial(check, of(command, refusal))
                         : one)
                 .toList();
     }
 
-    List<Mistake> of(Principal principal, List<Mistake> mistakes) {
+    List<Mistake> of(Command command, List<Mistake> mistakes) {
         return mistakes.stream()
-                .map(mistake -> new Mistake(mistake.operation(), mistake.target(), of(principal, mistake.failure())))
+                .map(mistake -> new Mistake(mistake.operation(), mistake.operation() == 0 && isHidden(command, mistake.target()) ? standIn(command) : mistake.target(), of(command, mistake.failure())))
                 .toList();
     }
 
-    private Failure of(Principal principal, Failure failure) {
+    Failure of(Principal principal, Failure failure) {
         return failure instanceof Failure.Invalid(TargetId target, List<Violation> violations)
                 ? new Failure.Invalid(target, of(principal, target, violations))
                 : failure;

@@ -38,7 +38,7 @@ public record ApproverWarnings(People people, Authorizer authorizer) {
         String names = String.join(" or ", new TreeSet<>(groups));
         Optional<List<String>> fewest = people.members(groups).stream()
                 .filter(member -> !member.subject().equals(request.author()))
-                .map(member -> missingGroups(member, request, shown))
+                .map(member -> missingGroups(member, groups, request, shown))
                 .min(Comparator.comparingInt(List::size));
         if (fewest.isEmpty()) {
             return Optional.of("No second person is known in " + names
@@ -51,7 +51,7 @@ public record ApproverWarnings(People people, Authorizer authorizer) {
     }
 
     /** The groups that would let a member read the rest, under the built-in policy. */
-    private List<String> missingGroups(Principal member, ChangeRequest request, Map<TargetId, TargetChange> shown) {
+    private List<String> missingGroups(Principal member, Set<String> groups, ChangeRequest request, Map<TargetId, TargetChange> shown) {
         List<String> missing = new ArrayList<>();
         for (String name : request.targets()) {
             var target = new TargetId(name);
@@ -70,7 +70,11 @@ public record ApproverWarnings(People people, Authorizer authorizer) {
                 missing.add("subscriber-data@" + name);
             }
         }
-        return missing;
+        if (groups.stream().filter(member.groups()::contains).noneMatch(group -> request.outputsFor(group).stream()
+.allMatch(target -> shown.containsKey(target) ? reads(member, target, shown.get(target)) : authorizer.decide(member, Action.READ, target).allowsAnything()))) {
+missing.add("the readers of the targets that the service writes");
+}
+return missing;
     }
 
     private boolean reads(Principal member, TargetId target, @Nullable TargetChange change) {

@@ -111,7 +111,7 @@ public record ChangeRequestResource(
         }
         if (draft == null || !(request.reviewerCommits() || request.author().equals(principal.subject()))) {
             throw new Failure.FailedPrecondition(
-                            request.author() + " commits request " + request.id() + " once it is approved")
+                            request.author() + " commits request " + request.id() + " once it is approved" + (draft == null ? ", by sending the same change again" : ""))
                     .asException();
         }
         sets.commit(ctx, principal, draft.id(), request.comment());

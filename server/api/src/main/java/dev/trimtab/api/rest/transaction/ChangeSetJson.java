@@ -80,7 +80,7 @@ public final class ChangeSetJson {
                 ObjectNode whole = migrated.addObject().put("target", target.value());
                 TransactionJson.change(change, whole);
             }
-            for (var edit : TransactionJson.edits(change.ownEdits())) {
+            for (var edit : TransactionJson.edits(change)) {
                 edits.addObject().put("target", target.value()).setAll((ObjectNode) edit);
             }
         });

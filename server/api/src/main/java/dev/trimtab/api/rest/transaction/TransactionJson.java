@@ -13,11 +13,13 @@ import dev.trimtab.core.southbound.Backends;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.MigrationNote;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Transactions, and what became of them, as JSON. */
@@ -103,8 +105,8 @@ public final class TransactionJson {
     public static void change(TargetChange change, ObjectNode json) {
         change.migrated().ifPresent(migrated -> json.set("migrated", migrated(migrated)));
         if (change.migrated().isEmpty() || !change.ownEdits().isEmpty()) {
-            json.set("edits", edits(change.ownEdits()));
-        }
+            json.set("edits", edits(change)); }
+if (change.isOnlyOfOwners()) { json.put("only-ownership", true); }
     }
 
     private static ObjectNode migrated(Migrated migrated) {
@@ -129,11 +131,16 @@ public final class TransactionJson {
         }
     }
 
-    public static ArrayNode edits(List<Edit> edits) {
+    static ArrayNode edits(TargetChange change) { return edits(change.ownEdits(), change.serviceOutput()); }
+
+public static ArrayNode edits(List<Edit> edits) { return edits(edits, _ -> false); }
+
+private static ArrayNode edits(List<Edit> edits, Predicate<Path> isOfService) {
         ArrayNode array = Json.array();
         for (Edit edit : edits) {
             ObjectNode json = array.addObject().put("path", edit.path().toString());
-            switch (edit) {
+            if (isOfService.test(edit.path())) { json.put("service", true); }
+switch (edit) {
                 case Edit.Put put -> {
                     if (put.before() != null) {
                         json.putRawValue("before", new RawValue(put.before()));

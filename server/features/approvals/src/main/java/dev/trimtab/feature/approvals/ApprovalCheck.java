@@ -12,6 +12,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -36,16 +37,16 @@ record ApprovalCheck(SystemSection<List<ApprovalRule>> section, Authorizer autho
         }
         Difference difference = Difference.of(write, authorizer);
         SortedMap<String, Set<String>> needed = new TreeMap<>();
-        SortedSet<TargetId> concerned = new TreeSet<>();
+        Map<TargetId, Set<String>> concerned = new TreeMap<>();
         for (TargetId target : difference.targets()) {
             rules.stream().filter(rule -> isAt(difference, rule, target)).forEach(rule -> {
                 needed.put(rule.name(), rule.groups());
-                concerned.add(target);
+                concerned.computeIfAbsent(target, _ -> new TreeSet<>()).add(rule.name());
             });
         }
         return needed.isEmpty()
                 ? Verdict.ALLOW
-                : changeRequests.filing().admit(write, difference.sorted(write), needed, List.copyOf(concerned));
+                : changeRequests.filing().admit(write, difference.sorted(write), needed, concerned);
     }
 
     private static boolean isNear(Set<TargetId> named, List<ApprovalRule> rules) {

@@ -14,6 +14,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.feature.services.catalog.Catalog;
 import dev.trimtab.feature.services.catalog.CatalogReader;
@@ -26,8 +27,10 @@ import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -50,7 +53,13 @@ public final class ServiceRenderer implements Renderer {
         return catalogs.in(system).byTarget().containsKey(target);
     }
 
-    @Override
+    @Override public Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target) {
+Catalog catalog = catalogs.in(system);
+return !catalog.byTarget().containsKey(target) ? Set.of() : catalog.byTarget().get(target).stream().filter(offer -> offer.home().id().equals(target))
+.flatMap(offer -> catalogs.compile(catalog, models::findLoaded).of(offer).stream()).flatMap(template -> template.pools().stream()).map(pool -> pool.leaf().node()).collect(Collectors.toSet());
+}
+
+@Override
     public boolean isSame(@Nullable NormalizedNode system, @Nullable NormalizedNode other) {
         return catalogs.in(system).offers().equals(catalogs.in(other).offers());
     }

@@ -83,8 +83,8 @@ replace(new StatusTable(targets));
 
 /** Updates the state of the instances that a target holds, if there are any and something has changed. */
 public void beforeRead(TargetId target) {
-Catalog known = catalog;
-if (known.definitions().keySet().stream().anyMatch(service -> known.offers().containsKey(new Offer.Id(service, target)))
+Catalog known = catalogs.in(targets);
+if (known.byTarget().containsKey(target) && known.definitions().keySet().stream().anyMatch(service -> known.offers().containsKey(new Offer.Id(service, target)))
  && (cursor.position() < targets.feed().last() || lock.isLocked())) {
 try { tryUpdate(); } catch (InterruptedException _) { Thread.currentThread().interrupt(); }
 }
