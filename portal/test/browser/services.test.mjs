@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach, before, it } from 'node:test';
 import { load } from 'js-yaml';
-import { findings } from './accessibility.mjs';
+import { look } from './accessibility.mjs';
 import { commit, discard, home, Portal } from './server.mjs';
 
 const SYSTEM = '/system/v1.0.x/system/system';
@@ -39,10 +39,6 @@ async function asOperator() {
   return portal.show('services', context);
 }
 
-async function look(page, name) {
-  assert.deepEqual(await findings(page, width => portal.picture(page, `services ${name} ${width}`)), []);
-}
-
 async function commitAndReturn(page) {
   await commit(page);
   await page.getByRole('link', { name: 'Services', exact: true }).click();
@@ -61,7 +57,7 @@ it('tells administrators how to add and offer a service', async () => {
   await portal.picture(page, 'services none');
   await define();
   await page.getByText('trimtab services offer camera-network').waitFor();
-  await look(page, 'not offered');
+  await look(portal, page, 'services not offered');
 });
 
 it('orders, edits, suspends, resumes and deletes an instance', async () => {
@@ -76,7 +72,7 @@ it('orders, edits, suspends, resumes and deletes an instance', async () => {
   assert.equal(await page.getByLabel(/^(VLAN|Subnet|Mode|Adopt)/).count(), 0);
   await page.getByRole('button', { name: 'Review changes' }).click();
   await page.getByText('a rule does not hold').waitFor();
-  await look(page, 'refused');
+  await look(portal, page, 'services refused');
 
   await page.getByLabel(/^Site/).fill('berlin');
   await page.getByRole('button', { name: 'Review changes' }).click();
@@ -86,7 +82,7 @@ it('orders, edits, suspends, resumes and deletes an instance', async () => {
   await portal.picture(page, 'services review');
   await commitAndReturn(page);
   await page.getByText('It has values that you may not read').waitFor();
-  await look(page, 'instances');
+  await look(portal, page, 'services instances');
 
   await page.getByRole('link', { name: 'Edit yard' }).click();
   await page.getByLabel(/^Uplink/).fill('20');

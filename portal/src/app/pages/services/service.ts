@@ -42,7 +42,7 @@ export class ServicePage {
   protected readonly attempt = new Attempt();
   protected readonly service = resource({ params: this.name, loader: ({ params, abortSignal }) => this.api.get(params, abortSignal) });
   protected readonly instances = resource({
-    params: () => (this.service.hasValue() ? { name: this.name(), after: this.after() } : undefined),
+    params: () => (this.service.hasValue() && !this.service.value().problem ? { name: this.name(), after: this.after() } : undefined),
     loader: ({ params: { name, after }, abortSignal }) => this.api.instances(name, { after, limit: PAGE_SIZE }, abortSignal),
   });
   protected readonly shown = latest(this.instances, this.name);

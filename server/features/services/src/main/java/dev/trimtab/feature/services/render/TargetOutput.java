@@ -12,6 +12,8 @@ import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.claim.WithoutServices;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -36,6 +38,9 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** How one command changes the claims on one target, and what that writes there. Not thread-safe. */
 final class TargetOutput {
+    /** Shared claims add nothing to a configuration, so its quota does not bound them. */
+    private static final long CLAIMS_MAX = Runtime.getRuntime().maxMemory() >> 10;
+
     private final Workspace workspace;
     private final TargetId target;
     private final Claims before;
@@ -124,6 +129,11 @@ final class TargetOutput {
         }
         Resolution resolution = applied.resolution();
         Claims after = resolution.claims();
+        if (added.size() > removed.size() && after.all().size() > CLAIMS_MAX && Check.MEMORY.appliesTo(workspace.command().source())) {
+            throw new Failure.FailedPrecondition("services would have more than " + CLAIMS_MAX
+                            + " claims on one target; give the server a larger heap")
+                    .asException();
+        }
         conflicts(applied).findFirst().ifPresent(conflict -> {
             throw refusals.of(target, conflict);
         });
@@ -138,6 +148,7 @@ final class TargetOutput {
         HandChange hand = applied.hand();
         return Optional.of(new Rendered(
                 after,
+                changed(applied.touched(), after),
                 resolution.overwritten.isEmpty() ? withoutOutput(hand.model(), hand.edits()) : hand.edits(),
                 resolution.overwritten,
                 resolution.transferred.stream().map(Claim::node).toList(),
@@ -145,7 +156,12 @@ final class TargetOutput {
                 records.changes(workspace.command(), target, applied.touched(), before, after)));
     }
 
-    private boolean hasSameMarks(NodeKey node, Claims after) {
+    private List<Claim> changed(Set<NodeKey> touched, Claims after) {
+Stream<Claim> marked = touched.stream().filter(node -> !hasSameMarks(node, after)).flatMap(node -> Stream.ofNullable(after.winner(node))).filter(claim -> !added.contains(claim));
+return Streams.concat(added.stream(), removed.stream(), marked).toList();
+}
+
+private boolean hasSameMarks(NodeKey node, Claims after) {
         return before.preset().contains(node) == after.preset().contains(node)
                 && before.overridden().contains(node) == after.overridden().contains(node);
     }
@@ -174,6 +190,7 @@ final class TargetOutput {
         LoadedModel model = last.served().model();
         return new Rendered(
                 Claims.NONE,
+                List.copyOf(before.all()),
                 withoutOutput(model, TreeEdits.edits(Instance.root(model), last.root(), null)),
                 List.of(),
                 List.of(),
