@@ -1,6 +1,6 @@
 # The only cluster in berlin belongs to acme, so the deployment of globex has nowhere to run.
 targets:
-  globex-edge-app: {model: edge-app, version: 1.0.0, labels: {enterprise: globex, addresses: 10.70.2.0/24}}
+  globex-edge-app: {model: edge-app, version: 1.0.0, labels: {enterprise: globex, addresses: 10.70.2.64/26}}
   globex:
     model: aether
     version: 2.1.0

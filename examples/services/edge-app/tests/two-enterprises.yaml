@@ -1,6 +1,6 @@
 # Two enterprises choose the same name. Each gets its own app on its own cluster.
 targets:
-  acme-edge-app: {model: edge-app, version: 1.0.0, labels: {enterprise: acme, addresses: 10.70.1.0/24}}
+  acme-edge-app: {model: edge-app, version: 1.0.0, labels: {enterprise: acme, addresses: 10.70.1.64/26}}
   acme:
     model: aether
     version: 2.1.0
@@ -9,7 +9,7 @@ targets:
         - site-id: berlin
           imsi-definition: {mcc: "208", mnc: "93", enterprise: 1, format: CCCNNEEESSSSSSS}
           slice: [{slice-id: acme-video, sst: "1", sd: "1", default-behavior: DENY-ALL}]
-  globex-edge-app: {model: edge-app, version: 1.0.0, labels: {enterprise: globex, addresses: 10.70.2.0/24}}
+  globex-edge-app: {model: edge-app, version: 1.0.0, labels: {enterprise: globex, addresses: 10.70.2.64/26}}
   globex:
     model: aether
     version: 2.1.0
@@ -43,10 +43,10 @@ input:
 
 expect:
   acme:
-    application: [{application-id: counter-app, address: 10.70.1.1/32, endpoint: [{endpoint-id: https, port-start: 443}]}]
+    application: [{application-id: counter-app, address: 10.70.1.64/32, endpoint: [{endpoint-id: https, port-start: 443}]}]
     site: [{site-id: berlin, slice: [{slice-id: acme-video, filter: [{application: counter-app, allow: true}]}]}]
   globex:
-    application: [{application-id: counter-app, address: 10.70.2.1/32, endpoint: [{endpoint-id: https, port-start: 443}]}]
+    application: [{application-id: counter-app, address: 10.70.2.64/32, endpoint: [{endpoint-id: https, port-start: 443}]}]
     site: [{site-id: berlin, slice: [{slice-id: globex-video, filter: [{application: counter-app, allow: true}]}]}]
   edge:
     deployment:
@@ -55,10 +55,10 @@ expect:
         version: 1.0.0
         cluster: edge-01
         namespace: acme-counter-app
-        override: [{release: analytics, value: [{path: service.loadBalancerIP, text: 10.70.1.1}]}]
+        override: [{release: analytics, value: [{path: service.loadBalancerIP, text: 10.70.1.64}]}]
       - name: globex-counter-app
         bundle: analytics
         version: 1.0.0
         cluster: edge-02
         namespace: globex-counter-app
-        override: [{release: analytics, value: [{path: service.loadBalancerIP, text: 10.70.2.1}]}]
+        override: [{release: analytics, value: [{path: service.loadBalancerIP, text: 10.70.2.64}]}]
