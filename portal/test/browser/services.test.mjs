@@ -66,15 +66,15 @@ it('orders, edits, suspends, resumes and deletes an instance', async () => {
   const vlans = async () => (await portal.request('GET', '/api/v1/targets/berlin-fabric/data')).vlan.map(({ id }) => id).sort();
 
   await page.getByRole('button', { name: 'Order Camera network' }).click();
-  await page.getByLabel(/^Name/).fill('yard');
-  await page.getByLabel(/^Site/).fill('paris');
-  await page.getByLabel(/^UPF/).fill('upf-yard');
-  assert.equal(await page.getByLabel(/^(VLAN|Subnet|Mode|Adopt)/).count(), 0);
+  await page.getByRole('textbox', { name: 'Name' }).fill('yard');
+  await page.getByRole('textbox', { name: 'Site' }).fill('paris');
+  await page.getByRole('textbox', { name: 'UPF' }).fill('upf-yard');
+  assert.equal(await page.getByLabel(/VLAN|Subnet|Mode|Adopt/).count(), 0);
   await page.getByRole('button', { name: 'Review changes' }).click();
   await page.getByText('a rule does not hold').waitFor();
   await look(portal, page, 'services refused');
 
-  await page.getByLabel(/^Site/).fill('berlin');
+  await page.getByRole('textbox', { name: 'Site' }).fill('berlin');
   await page.getByRole('button', { name: 'Review changes' }).click();
   await page.getByRole('link', { name: 'Slice acme-yard-cameras' }).waitFor();
   assert.equal(await page.getByRole('button', { name: /^Undo / }).count(), 1);
@@ -85,7 +85,7 @@ it('orders, edits, suspends, resumes and deletes an instance', async () => {
   await look(portal, page, 'services instances');
 
   await page.getByRole('link', { name: 'Edit yard' }).click();
-  await page.getByLabel(/^Uplink/).fill('20');
+  await page.getByLabel('Uplink').fill('20');
   await page.getByRole('button', { name: 'Review changes' }).click();
   await page.getByRole('link', { name: 'Device group acme-yard-cameras' }).waitFor();
   await commitAndReturn(page);
