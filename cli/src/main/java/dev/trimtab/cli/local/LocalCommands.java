@@ -36,9 +36,11 @@ public final class LocalCommands {
     }
 
     /** {@code services test}. */
-public static Object testService() { return new ServicesTestCommand(); }
+    public static Object testService() {
+        return new ServicesTestCommand();
+    }
 
-/** Prints the versions of the server's program and of what comes with it. */
+    /** Prints the versions of the server's program and of what comes with it. */
     public static void printVersions() throws Exception {
         Program.SERVER.run(List.of("--version"));
     }

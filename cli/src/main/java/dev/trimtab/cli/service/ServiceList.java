@@ -10,24 +10,41 @@ import java.util.stream.Stream;
 
 /** The services that the caller sees, as the API lists them. */
 record ServiceList(JsonNode document) {
-static ServiceList read(ApiClient api) { return new ServiceList(api.send(ApiRequest.get("/api/v1/services")).body()); }
+    static ServiceList read(ApiClient api) {
+        return new ServiceList(api.send(ApiRequest.get("/api/v1/services")).body());
+    }
 
-Stream<JsonNode> all() { return document.path("services").valueStream(); }
+    Stream<JsonNode> all() {
+        return document.path("services").valueStream();
+    }
 
-Optional<JsonNode> find(String name) { return all().filter(service -> service.path("name").asText().equals(name)).findAny(); }
+    Optional<JsonNode> find(String name) {
+        return all().filter(service -> service.path("name").asText().equals(name))
+                .findAny();
+    }
 
-JsonNode require(String name) {
-return find(name).orElseThrow(() -> new WrongInputException("there is no service '" + name + "', or you may not see it"));
-}
+    JsonNode require(String name) {
+        return find(name)
+                .orElseThrow(
+                        () -> new WrongInputException("there is no service '" + name + "', or you may not see it"));
+    }
 
-/** The targets that hold a service's instances. */
-static List<String> targets(JsonNode service) { return service.path("offers").findValuesAsText("target"); }
+    /** The targets that hold a service's instances. */
+    static List<String> targets(JsonNode service) {
+        return service.path("offers").findValuesAsText("target");
+    }
 
-static ApiRequest instances(JsonNode service) { return ApiRequest.get("/api/v1/services/" + ApiRequest.encode(service.path("name").asText()) + "/instances"); }
+    static ApiRequest instances(JsonNode service) {
+        return ApiRequest.get(
+                "/api/v1/services/" + ApiRequest.encode(service.path("name").asText()) + "/instances");
+    }
 
-List<JsonNode> requireOn(String target) {
-List<JsonNode> offered = all().filter(service -> targets(service).contains(target)).toList();
-if (offered.isEmpty()) { throw new WrongInputException("no service is offered on target '" + target + "', or you may not see it"); }
-return offered;
-}
+    List<JsonNode> requireOn(String target) {
+        List<JsonNode> offered =
+                all().filter(service -> targets(service).contains(target)).toList();
+        if (offered.isEmpty()) {
+            throw new WrongInputException("no service is offered on target '" + target + "', or you may not see it");
+        }
+        return offered;
+    }
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
-import dev.trimtab.cli.common.Files;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.model.YangFiles;
@@ -31,67 +30,123 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code services add FOLDER --role ROLE}. */
-@Command(name = "add", description = {"Adds a service, or a new version of it, from its YANG files and template.yaml.", "A new version keeps the settings that you leave out. --dry-run previews it on all instances."},
-footer = {"", "Example: trimtab services add guest-net/ --role operator --shared-target core"})
+@Command(
+        name = "add",
+        description = {
+            "Adds a service, or a new version of it, from its YANG files and template.yaml.",
+            "A new version keeps the settings that you leave out. --dry-run previews it on all instances."
+        },
+        footer = {"", "Example: trimtab services add guest-net/ --role operator --shared-target core"})
 final class ServicesAddCommand implements Callable<Integer> {
-private static final Duration RENDER_MAX = Duration.ofMinutes(5);
+    private static final Duration RENDER_MAX = Duration.ofMinutes(5);
 
-@Parameters(paramLabel = "FOLDER", description = "its name is that of the service") private Path folder = Path.of("");
+    @Parameters(paramLabel = "FOLDER", description = "its name is that of the service")
+    private Path folder = Path.of("");
 
-@Option(names = "--role", paramLabel = "ROLE", completionCandidates = BuiltInRoles.class, description = "the template reads and writes only what this role may; a new service needs it") private @Nullable String role;
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            completionCandidates = BuiltInRoles.class,
+            description = "the template reads and writes only what this role may; a new service needs it")
+    private @Nullable String role;
 
-@Option(names = "--shared-target", paramLabel = "NAME", description = "a target that the instances of every enterprise may use") private List<String> sharedTargets = List.of();
+    @Option(
+            names = "--shared-target",
+            paramLabel = "NAME",
+            description = "a target that the instances of every enterprise may use")
+    private List<String> sharedTargets = List.of();
 
-@Option(names = "--shared-label", paramLabel = "KEY=VALUE", description = "the same for the targets with this label") private List<String> sharedLabels = List.of();
+    @Option(
+            names = "--shared-label",
+            paramLabel = "KEY=VALUE",
+            description = "the same for the targets with this label")
+    private List<String> sharedLabels = List.of();
 
-@Mixin private final ServerOptions server;
+    @Mixin
+    private final ServerOptions server;
 
-@Mixin private final ChangeOptions options = new ChangeOptions();
+    @Mixin
+    private final ChangeOptions options = new ChangeOptions();
 
-@Mixin private final ChangeOutput output;
+    @Mixin
+    private final ChangeOutput output;
 
-/** Those that may write. */
-static final class BuiltInRoles implements Iterable<String> {
-@Override public Iterator<String> iterator() { return List.of("administrator", "enterprise-administrator", "operator").iterator(); }
-}
+    /** Those that may write. */
+    static final class BuiltInRoles implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return List.of("administrator", "enterprise-administrator", "operator")
+                    .iterator();
+        }
+    }
 
-ServicesAddCommand(Terminal terminal) { server = new ServerOptions(terminal); output = new ChangeOutput(terminal); }
+    ServicesAddCommand(Terminal terminal) {
+        server = new ServerOptions(terminal);
+        output = new ChangeOutput(terminal);
+    }
 
-@Override public Integer call() throws IOException {
-ServiceFolder service = ServiceFolder.read(folder);
-try (ApiClient api = server.connect()) {
-ApiRequest request = change(service, ServiceList.read(api).find(service.name())).request().longerBy(RENDER_MAX);
-if (!options.dryRun() || !output.forPeople()) { return output.make(api, request, options); }
-Answer preview = api.send(options.apply(request));
-preview.body().path("targets").valueStream().filter(target -> target.path("target").asText().equals("system")).forEach(ServicesAddCommand::shortenFiles);
-return output.print(preview, options);
-} catch (RefusedException e) {
-for (Problem.Violation violation : e.problem().violations()) {
-if (violation.path().equals(SystemChange.entry("service", service.name()) + "/template")) { throw new WrongInputException(service.file() + ", " + violation.message(), e); }
-}
-throw e;
-}}
+    @Override
+    public Integer call() throws IOException {
+        ServiceFolder service = ServiceFolder.read(folder);
+        try (ApiClient api = server.connect()) {
+            ApiRequest request = change(service, ServiceList.read(api).find(service.name()))
+                    .request()
+                    .longerBy(RENDER_MAX);
+            if (!options.dryRun() || !output.forPeople()) {
+                return output.make(api, request, options);
+            }
+            Answer preview = api.send(options.apply(request));
+            preview.body()
+                    .path("targets")
+                    .valueStream()
+                    .filter(target -> target.path("target").asText().equals("system"))
+                    .forEach(ServicesAddCommand::shortenFiles);
+            return output.print(preview, options);
+        } catch (RefusedException e) {
+            for (Problem.Violation violation : e.problem().violations()) {
+                if (violation.path().equals(SystemChange.entry("service", service.name()) + "/template")) {
+                    throw new WrongInputException(service.file() + ", " + violation.message(), e);
+                }
+            }
+            throw e;
+        }
+    }
 
-private SystemChange change(ServiceFolder service, Optional<JsonNode> present) throws IOException {
-var change = new SystemChange();
-if (!service.yang().isEmpty()) {
-change.add("replace", SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]").put("title", service.model()).setAll(new YangFiles(service.yang()).entry(Set.of()));
-}
-ObjectNode definition = change.add("update", SystemChange.entry("service", service.name())).put("template", service.template());
-if (role != null) { definition.put("role", role); } else if (present.isEmpty()) { throw new WrongInputException("a new service needs --role, such as --role operator"); }
-sharedTargets.forEach(target -> definition.withArrayProperty("shared-target").add(target));
-sharedLabels.forEach(label -> definition.withArrayProperty("shared-label").add(label));
-present.filter(old -> old.path("model").asText().equals(service.model()) && !old.path("version").asText().equals(service.version()))
-.map(ServiceList::targets).orElse(List.of()).forEach(target -> change.add("update", SystemChange.entry("target", target)).put("version", service.version()));
-return change;
-}
+    private SystemChange change(ServiceFolder service, Optional<JsonNode> present) throws IOException {
+        var change = new SystemChange();
+        if (!service.yang().isEmpty()) {
+            change.add("replace", SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
+                    .put("title", service.model())
+                    .setAll(new YangFiles(service.yang()).entry(Set.of()));
+        }
+        ObjectNode definition = change.add("update", SystemChange.entry("service", service.name()))
+                .put("template", service.template());
+        if (role != null) {
+            definition.put("role", role);
+        } else if (present.isEmpty()) {
+            throw new WrongInputException("a new service needs --role, such as --role operator");
+        }
+        sharedTargets.forEach(
+                target -> definition.withArrayProperty("shared-target").add(target));
+        sharedLabels.forEach(
+                label -> definition.withArrayProperty("shared-label").add(label));
+        present.filter(old -> old.path("model").asText().equals(service.model())
+                        && !old.path("version").asText().equals(service.version()))
+                .map(ServiceList::targets)
+                .orElse(List.of())
+                .forEach(target -> change.add("update", SystemChange.entry("target", target))
+                        .put("version", service.version()));
+        return change;
+    }
 
-/** The text of the files would bury what happens to the instances. */
-private static void shortenFiles(JsonNode node) {
-for (Map.Entry<String, JsonNode> member : node.properties()) {
-long lines = member.getValue().asText().lines().count();
-if (lines > 1) { member.setValue(TextNode.valueOf("(" + lines + " lines)")); }
-}
-node.forEach(ServicesAddCommand::shortenFiles);
-}
+    /** The text of the files would bury what happens to the instances. */
+    private static void shortenFiles(JsonNode node) {
+        for (Map.Entry<String, JsonNode> member : node.properties()) {
+            long lines = member.getValue().asText().lines().count();
+            if (lines > 1) {
+                member.setValue(TextNode.valueOf("(" + lines + " lines)"));
+            }
+        }
+        node.forEach(ServicesAddCommand::shortenFiles);
+    }
 }

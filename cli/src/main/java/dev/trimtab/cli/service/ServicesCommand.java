@@ -19,25 +19,52 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code services}, and what is done with one. */
-@Command(name = "services", description = "Lists services; adds, offers and tests one, and shows how its instances stand.")
+@Command(
+        name = "services",
+        description = "Lists services; adds, offers and tests one, and shows how its instances stand.")
 public final class ServicesCommand implements Callable<Integer> {
-@Mixin private final ServerOptions server;
+    @Mixin
+    private final ServerOptions server;
 
-@Mixin private final OutputOptions output;
+    @Mixin
+    private final OutputOptions output;
 
-private ServicesCommand(Terminal terminal) { server = new ServerOptions(terminal); output = new OutputOptions(terminal); }
+    private ServicesCommand(Terminal terminal) {
+        server = new ServerOptions(terminal);
+        output = new OutputOptions(terminal);
+    }
 
-public static CommandLine of(Terminal terminal) {
-return new CommandLine(new ServicesCommand(terminal)).addSubcommand(ShowCommand.of(terminal, Names.SERVICES, "service", "NAME"))
-.addSubcommand(new ServicesAddCommand(terminal)).addSubcommand(new ServicesRemoveCommand(terminal)).addSubcommand(new ServicesOfferCommand(terminal)).addSubcommand(new ServicesInstancesCommand(terminal)).addSubcommand(new InstanceAction.Adopt(terminal)).addSubcommand(new InstanceAction.Suspend(terminal)).addSubcommand(new InstanceAction.Resume(terminal)).addSubcommand(new InstanceAction.Detach(terminal)).addSubcommand(LocalCommands.testService());
+    public static CommandLine of(Terminal terminal) {
+        return new CommandLine(new ServicesCommand(terminal))
+                .addSubcommand(ShowCommand.of(terminal, Names.SERVICES, "service", "NAME"))
+                .addSubcommand(new ServicesAddCommand(terminal))
+                .addSubcommand(new ServicesRemoveCommand(terminal))
+                .addSubcommand(new ServicesOfferCommand(terminal))
+                .addSubcommand(new ServicesInstancesCommand(terminal))
+                .addSubcommand(new InstanceAction.Adopt(terminal))
+                .addSubcommand(new InstanceAction.Suspend(terminal))
+                .addSubcommand(new InstanceAction.Resume(terminal))
+                .addSubcommand(new InstanceAction.Detach(terminal))
+                .addSubcommand(LocalCommands.testService());
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ApiClient api = server.connect()) {
+            ServiceList services = ServiceList.read(api);
+            var table = new Table(List.of("service", "title", "model", "targets", "instances", "problem"));
+            services.all()
+                    .forEach(service -> table.row(List.of(
+                            Plain.of(service.path("name")),
+                            Plain.of(service.path("title")),
+                            Plain.of(service.path("model")) + " " + Plain.of(service.path("version")),
+                            Plain.safe(String.join(", ", ServiceList.targets(service))),
+                            String.valueOf(service.findValues("instances").stream()
+                                    .mapToLong(JsonNode::asLong)
+                                    .sum()),
+                            Plain.of(service.path("problem")))));
+            output.print(services.document(), table::lines);
+            return ExitCode.OK;
+        }
+    }
 }
-
-@Override public Integer call() throws IOException {
-try (ApiClient api = server.connect()) {
-ServiceList services = ServiceList.read(api);
-var table = new Table(List.of("service", "title", "model", "targets", "instances", "problem"));
-services.all().forEach(service -> table.row(List.of(Plain.of(service.path("name")), Plain.of(service.path("title")), Plain.of(service.path("model")) + " " + Plain.of(service.path("version")),
-Plain.safe(String.join(", ", ServiceList.targets(service))), String.valueOf(service.findValues("instances").stream().mapToLong(JsonNode::asLong).sum()), Plain.of(service.path("problem")))));
-output.print(services.document(), table::lines);
-return ExitCode.OK;
-}}}

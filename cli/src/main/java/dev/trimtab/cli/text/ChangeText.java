@@ -124,10 +124,16 @@ public final class ChangeText {
             lines.add(new Line(Kind.OTHER, target(target)));
             migrated(lines, target);
             List<JsonNode> all = target.path("edits").valueStream().toList();
-lines.addAll(edits(all.stream().filter(edit -> !edit.has("service")).toList()));
-List<Line> output = edits(all.stream().filter(edit -> edit.has("service")).toList());
-if (!output.isEmpty()) { lines.add(new Line(Kind.OTHER, "  through services:")); lines.addAll(output); }
-if (target.has("only-ownership")) { lines.add(new Line(Kind.OTHER, "  only the ownership of values changes")); }
+            lines.addAll(edits(all.stream().filter(edit -> !edit.has("service")).toList()));
+            List<Line> output =
+                    edits(all.stream().filter(edit -> edit.has("service")).toList());
+            if (!output.isEmpty()) {
+                lines.add(new Line(Kind.OTHER, "  through services:"));
+                lines.addAll(output);
+            }
+            if (target.has("only-ownership")) {
+                lines.add(new Line(Kind.OTHER, "  only the ownership of values changes"));
+            }
         }
         return lines;
     }

@@ -45,7 +45,8 @@ final class Outcomes {
                 .toList();
         return transaction.revisions().keySet().stream()
                 .filter(target -> parts.backends().test(target) && !applied.contains(target))
-                .map(target -> name(target, reader, parts)).distinct()
+                .map(target -> name(target, reader, parts))
+                .distinct()
                 .toList();
     }
 
@@ -70,21 +71,30 @@ final class Outcomes {
                 .filter(TargetResult::wasRefused)
                 .findFirst()
                 .map(answer -> Problem.standard(
-                        "communication", 502, "the backend of " + name(answer.target(), reader, parts) + " refused: " + reason(answer, reader, parts)));
+                        "communication",
+                        502,
+                        "the backend of " + name(answer.target(), reader, parts) + " refused: "
+                                + reason(answer, reader, parts)));
     }
 
     private static String name(TargetId target, Principal reader, WorkflowServices parts) {
-return parts.reads().find(reader, Action.READ, target).isPresent() ? target.value() : "a hidden target";
-}
+        return parts.reads().find(reader, Action.READ, target).isPresent() ? target.value() : "a hidden target";
+    }
 
-/** A reason may name any place, and services write where the workflow has no rights. */
-private static String reason(TargetResult answer, Principal reader, WorkflowServices parts) {
-TargetChange change = History.find(answer.index(), parts.store()).targets().get(answer.target());
-boolean isHidden = change != null && change.isOnlyOfServices() && parts.reads().find(reader, Action.READ, answer.target()).filter(target -> target.visibility().seesAllOf(Path.ROOT)).isEmpty();
-return isHidden ? "the reason is shown to those who may read all of the target" : answer.message();
-}
+    /** A reason may name any place, and services write where the workflow has no rights. */
+    private static String reason(TargetResult answer, Principal reader, WorkflowServices parts) {
+        TargetChange change =
+                History.find(answer.index(), parts.store()).targets().get(answer.target());
+        boolean isHidden = change != null
+                && change.isOnlyOfServices()
+                && parts.reads()
+                        .find(reader, Action.READ, answer.target())
+                        .filter(target -> target.visibility().seesAllOf(Path.ROOT))
+                        .isEmpty();
+        return isHidden ? "the reason is shown to those who may read all of the target" : answer.message();
+    }
 
-private static List<TargetResult> answers(CommittedTransaction transaction, WorkflowServices parts) {
+    private static List<TargetResult> answers(CommittedTransaction transaction, WorkflowServices parts) {
         return parts.outcomes().of(transaction.index(), transaction.revisions());
     }
 }

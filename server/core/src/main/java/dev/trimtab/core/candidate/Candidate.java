@@ -75,7 +75,8 @@ public record Candidate(
 
         /** The claims on the configuration that it leads to. */
         LazyClaims claims() {
-            return rendered.map(output -> LazyClaims.of(output.claims(), output.changed())).orElse(ground.claims());
+            return rendered.map(output -> LazyClaims.of(output.claims(), output.changed()))
+                    .orElse(ground.claims());
         }
 
         /** The size of the configuration that it leads to. */

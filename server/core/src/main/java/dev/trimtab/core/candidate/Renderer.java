@@ -28,9 +28,9 @@ public interface Renderer {
     Map<TargetId, Rendered> render(Workspace workspace);
 
     /** The leaves of a target's model that templates allocate. It does not fail. */
-Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target);
+    Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target);
 
-/** The claims on all targets that have any, from committed configurations. */
+    /** The claims on all targets that have any, from committed configurations. */
     Map<TargetId, Claims> renderAll(Function<TargetId, Optional<Configuration>> committed);
 
     /** The whole tree of a target. */

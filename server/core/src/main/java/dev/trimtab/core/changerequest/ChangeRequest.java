@@ -42,11 +42,12 @@ public record ChangeRequest(
         SortedMap<String, Set<String>> needs,
         @Nullable Draft draft,
         List<Decision> decisions,
-        @Nullable Instant committed, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> outputs) {
+        @Nullable Instant committed,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> outputs) {
 
-public ChangeRequest {
-outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
-}
+    public ChangeRequest {
+        outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
+    }
 
     /** How long after it was made it can be approved and committed. */
     public static final Duration LIFETIME = Duration.ofDays(7);
@@ -98,7 +99,9 @@ outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
                 set.targets().stream().map(TargetId::value).toList(),
                 Collections.emptySortedMap(),
                 new Draft(set.id(), 0, false),
-                List.of(), null, Map.of());
+                List.of(),
+                null,
+                Map.of());
     }
 
     /** Whether one of its author's reviewers commits it in their own name. Otherwise its author does, once it is approved. */
@@ -107,11 +110,15 @@ outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
     }
 
     /** The targets of {@link #outputs} that one has to read to approve for a group. */
-public List<TargetId> outputsFor(String group) {
-return outputs.entrySet().stream().filter(output -> output.getValue().stream().anyMatch(rule -> needs.getOrDefault(rule, Set.of()).contains(group))).map(output -> new TargetId(output.getKey())).toList();
-}
+    public List<TargetId> outputsFor(String group) {
+        return outputs.entrySet().stream()
+                .filter(output -> output.getValue().stream()
+                        .anyMatch(rule -> needs.getOrDefault(rule, Set.of()).contains(group)))
+                .map(output -> new TargetId(output.getKey()))
+                .toList();
+    }
 
-boolean madeBy(Principal principal) {
+    boolean madeBy(Principal principal) {
         return principal.subject().equals(author);
     }
 
@@ -156,6 +163,18 @@ boolean madeBy(Principal principal) {
 
     private ChangeRequest with(List<Decision> all, @Nullable Instant time) {
         return new ChangeRequest(
-                id, author, isByPerson, comment, created, digest, hasGuesses, targets, needs, draft, all, time, outputs);
+                id,
+                author,
+                isByPerson,
+                comment,
+                created,
+                digest,
+                hasGuesses,
+                targets,
+                needs,
+                draft,
+                all,
+                time,
+                outputs);
     }
 }

@@ -144,7 +144,8 @@ public final class ChangeRequests {
         }
         var visible = new VisibleChanges(services.models(), services.authorizer());
         Map<TargetId, TargetChange> seen = new TreeMap<>();
-        visible.withoutHiddenOutput(requests.changes(request), principal).forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
+        visible.withoutHiddenOutput(requests.changes(request), principal)
+                .forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
         return seen;
     }
 
@@ -197,7 +198,8 @@ public final class ChangeRequests {
             String why = request.reviewerCommits()
                     ? "is none of its reviewers"
                     : RequestAccess.isPerson(principal)
-                            ? "is in none of its approver groups" + (request.outputs().isEmpty() ? "" : ", or may not read what their rules protect")
+                            ? "is in none of its approver groups"
+                                    + (request.outputs().isEmpty() ? "" : ", or may not read what their rules protect")
                             : "is not signed in as a person";
             throw new Failure.Denied("somebody else has to decide on request " + request.id() + ": "
                             + principal.subject() + " " + (request.madeBy(principal) ? "has made it" : why))

@@ -58,13 +58,14 @@ public record Difference(SortedMap<TargetId, TargetChange> changes, SortedMap<Ta
     }
 
     /** Its targets without those that only services change; all of them if there are no others. */
-public SortedSet<TargetId> ownTargets() {
-SortedSet<TargetId> own = new TreeSet<>(guesses.keySet());
-own.addAll(Maps.filterValues(changes, change -> !change.isOnlyOfServices()).keySet());
-return own.isEmpty() ? targets() : own;
-}
+    public SortedSet<TargetId> ownTargets() {
+        SortedSet<TargetId> own = new TreeSet<>(guesses.keySet());
+        own.addAll(
+                Maps.filterValues(changes, change -> !change.isOnlyOfServices()).keySet());
+        return own.isEmpty() ? targets() : own;
+    }
 
-/** Equal for the same values before and after, whatever else has changed. It is never shown: secrets are in it. */
+    /** Equal for the same values before and after, whatever else has changed. It is never shown: secrets are in it. */
     String digest() {
         Hasher hasher = Hashing.sha256().newHasher();
         Consumer<String> add = text -> hasher.putInt(text.length()).putUnencodedChars(text);

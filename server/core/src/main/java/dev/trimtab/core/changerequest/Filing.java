@@ -47,7 +47,10 @@ public final class Filing {
 
     /** Lets a change pass with an approval of exactly its difference, which it uses up; diverts any other. A dry run uses none. */
     public Verdict admit(
-            Write write, Difference difference, SortedMap<String, Set<String>> rules, Map<TargetId, Set<String>> concerned) {
+            Write write,
+            Difference difference,
+            SortedMap<String, Set<String>> rules,
+            Map<TargetId, Set<String>> concerned) {
         var needed = new Referral(this, difference, rules, concerned, List.of());
         Command command = write.command();
         String digest = needed.difference().digest();
@@ -70,7 +73,11 @@ public final class Filing {
     public Verdict refer(Write write, List<Operation> operations) {
         Difference difference = Difference.of(write, services.authorizer());
         return new Verdict.Divert(new Referral(
-                this, difference, Collections.emptySortedMap(), Maps.toMap(difference.targets(), _ -> Set.of()), operations));
+                this,
+                difference,
+                Collections.emptySortedMap(),
+                Maps.toMap(difference.targets(), _ -> Set.of()),
+                operations));
     }
 
     /** It replaces the author's earlier ones for the same leaves and targets; an equal one stays as it is. Returns its id. */
@@ -115,26 +122,37 @@ public final class Filing {
     }
 
     /** Asks for the approval of a command. It is kept as a change set, unless that would make another difference. */
-public View request(Command command) {
-return ofUndoAlone(command).map(needed -> file(command.principal(), command.comment(), needed, null))
-.map(stored -> new View(stored.request(), stored.status(), false, true)).orElseGet(() -> requestAsChangeSet(command));
-}
+    public View request(Command command) {
+        return ofUndoAlone(command)
+                .map(needed -> file(command.principal(), command.comment(), needed, null))
+                .map(stored -> new View(stored.request(), stored.status(), false, true))
+                .orElseGet(() -> requestAsChangeSet(command));
+    }
 
-/** Services tell an undo from its operations: only the undo gives adopted values back, for example. */
-private Optional<Referral> ofUndoAlone(Command command) {
-return !command.isUndo() ? Optional.empty() : Referral.among(services.transactions().commit(command.asDryRun()).objections())
-.filter(undo -> undo.difference().changes().values().stream().anyMatch(change -> change.requested().isPresent()) && !isSameAsPlain(command, undo));
-}
+    /** Services tell an undo from its operations: only the undo gives adopted values back, for example. */
+    private Optional<Referral> ofUndoAlone(Command command) {
+        return !command.isUndo()
+                ? Optional.empty()
+                : Referral.among(services.transactions()
+                                .commit(command.asDryRun())
+                                .objections())
+                        .filter(undo -> undo.difference().changes().values().stream()
+                                        .anyMatch(change -> change.requested().isPresent())
+                                && !isSameAsPlain(command, undo));
+    }
 
-private boolean isSameAsPlain(Command command, Referral undo) {
-try {
-return examine(command.principal(), command.operations()).filter(plain -> plain.difference().digest().equals(undo.difference().digest())).isPresent();
-} catch (FailureException _) {
-return false;
-}
-}
+    private boolean isSameAsPlain(Command command, Referral undo) {
+        try {
+            return examine(command.principal(), command.operations())
+                    .filter(plain ->
+                            plain.difference().digest().equals(undo.difference().digest()))
+                    .isPresent();
+        } catch (FailureException _) {
+            return false;
+        }
+    }
 
-private View requestAsChangeSet(Command command) {
+    private View requestAsChangeSet(Command command) {
         Principal author = command.principal();
         ChangeSets sets = services.changeSets();
         String comment = command.comment();
@@ -197,7 +215,10 @@ private View requestAsChangeSet(Command command) {
                 !difference.guesses().isEmpty(),
                 difference.ownTargets().stream().map(TargetId::value).toList(),
                 needed.rules(),
-                draft, List.of(), null, needed.outputs());
+                draft,
+                List.of(),
+                null,
+                needed.outputs());
         requests.add(request, difference.changes());
         return requests.find(request.id()).orElseThrow(() -> ChangeRequests.notFound(request.id()));
     }
@@ -223,7 +244,8 @@ private View requestAsChangeSet(Command command) {
         boolean isGit = author.source() == Source.GIT;
         if (isGit
                 && !isWhole
-                && needed.outputs().isEmpty() && needed.targets().size() < needed.difference().ownTargets().size()) {
+                && needed.outputs().isEmpty()
+                && needed.targets().size() < needed.difference().ownTargets().size()) {
             return refusal(
                     needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
         }
@@ -252,7 +274,10 @@ private View requestAsChangeSet(Command command) {
     }
 
     private static boolean isAbout(ChangeRequest request, Referral needed) {
-        return needed.targets().stream().map(TargetId::value).anyMatch(target -> request.targets().contains(target) || request.outputs().containsKey(target));
+        return needed.targets().stream()
+                .map(TargetId::value)
+                .anyMatch(target ->
+                        request.targets().contains(target) || request.outputs().containsKey(target));
     }
 
     /** Asks for the approval of all of a command of Git, also of its targets that need none. Gives what its author is told. */

@@ -41,17 +41,19 @@ public record Referral(
                 .findFirst();
     }
 
-    public List<TargetId> targets() { return List.copyOf(concerned.keySet()); }
+    public List<TargetId> targets() {
+        return List.copyOf(concerned.keySet());
+    }
 
-/** As {@link ChangeRequest#outputs}. */
-Map<String, Set<String>> outputs() {
-Map<String, Set<String>> outputs = new TreeMap<>();
-concerned.forEach((target, names) -> outputs.put(target.value(), names));
-difference.ownTargets().forEach(target -> outputs.remove(target.value()));
-return outputs;
-}
+    /** As {@link ChangeRequest#outputs}. */
+    Map<String, Set<String>> outputs() {
+        Map<String, Set<String>> outputs = new TreeMap<>();
+        concerned.forEach((target, names) -> outputs.put(target.value(), names));
+        difference.ownTargets().forEach(target -> outputs.remove(target.value()));
+        return outputs;
+    }
 
-@Override
+    @Override
     public String describe() {
         return rules.isEmpty() ? "the change waits for a reviewer, who commits it" : needs(rules);
     }
@@ -80,7 +82,8 @@ return outputs;
 
     static String waits(ChangeRequest request) {
         return "it waits as request " + request.id()
-                + (request.draft() == null ? (request.isByPerson() ? "; send the same change again once it is approved" : "")
+                + (request.draft() == null
+                        ? (request.isByPerson() ? "; send the same change again once it is approved" : "")
                         : ", and 'trimtab approvals commit " + request.id() + "' makes it once it is approved");
     }
 }

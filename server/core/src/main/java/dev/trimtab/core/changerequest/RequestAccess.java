@@ -60,9 +60,15 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
                                 authorizer.decide(principal, action, target).allowsAnything()));
     }
 
-    private boolean mayDoAll(Principal principal, Action action, Stored stored) { return mayDoAll(principal, action, stored, stored.request().targets().stream().map(TargetId::new).toList()); }
+    private boolean mayDoAll(Principal principal, Action action, Stored stored) {
+        return mayDoAll(
+                principal,
+                action,
+                stored,
+                stored.request().targets().stream().map(TargetId::new).toList());
+    }
 
-private boolean mayDoAll(Principal principal, Action action, Stored stored, List<TargetId> targets) {
+    private boolean mayDoAll(Principal principal, Action action, Stored stored, List<TargetId> targets) {
         Supplier<Map<TargetId, List<Path>>> places = Suppliers.memoize(() -> requests.places(stored));
         return targets.stream().allMatch(target -> {
             PolicyDecision decision = authorizer.decide(principal, action, target);
@@ -75,9 +81,12 @@ private boolean mayDoAll(Principal principal, Action action, Stored stored, List
     }
 
     /** The approver groups of a request that a principal is in, and whose rules protect no output that is hidden from them. */
-Set<String> groups(Principal principal, Stored stored) { return stored.request().needs().values().stream()
+    Set<String> groups(Principal principal, Stored stored) {
+        return stored.request().needs().values().stream()
                 .flatMap(Set::stream)
-                .filter(principal.groups()::contains).filter(group -> mayDoAll(principal, Action.READ, stored, stored.request().outputsFor(group)))
+                .filter(principal.groups()::contains)
+                .filter(group -> mayDoAll(
+                        principal, Action.READ, stored, stored.request().outputsFor(group)))
                 .collect(Collectors.toSet());
     }
 

@@ -17,13 +17,20 @@ public final class LazyClaims {
 
     private final SoftReference<@Nullable List<Claim>> changed;
 
-public LazyClaims() { this(null); }
+    public LazyClaims() {
+        this(null);
+    }
 
-private LazyClaims(@Nullable List<Claim> changed) { this.changed = new SoftReference<>(changed); }
+    private LazyClaims(@Nullable List<Claim> changed) {
+        this.changed = new SoftReference<>(changed);
+    }
 
-public static LazyClaims of(Claims known) { return of(known, null); }
+    public static LazyClaims of(Claims known) {
+        return of(known, null);
+    }
 
-public static LazyClaims of(Claims known, @Nullable List<Claim> changed) { var lazy = new LazyClaims(changed);
+    public static LazyClaims of(Claims known, @Nullable List<Claim> changed) {
+        var lazy = new LazyClaims(changed);
         lazy.setIfAbsent(known);
         return lazy;
     }
@@ -36,6 +43,8 @@ public static LazyClaims of(Claims known, @Nullable List<Claim> changed) { var l
         claims.compareAndSet(null, rendered);
     }
 
-/** The claims that came, went or got other marks since the target's previous ones; empty if that is not known, or no longer. */
-public Optional<List<Claim>> changed() { return Optional.ofNullable(changed.get()); }
+    /** The claims that came, went or got other marks since the target's previous ones; empty if that is not known, or no longer. */
+    public Optional<List<Claim>> changed() {
+        return Optional.ofNullable(changed.get());
+    }
 }

@@ -27,12 +27,14 @@ public record CommitResult(
         List<Allocated> allocated,
         List<DestructiveEffect> effects,
         boolean isUndo,
-        List<Objection> objections, Map<TargetId, Revision> hidden) {
+        List<Objection> objections,
+        Map<TargetId, Revision> hidden) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
         effects = List.copyOf(effects);
-        objections = List.copyOf(objections); hidden = Map.copyOf(hidden);
+        objections = List.copyOf(objections);
+        hidden = Map.copyOf(hidden);
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
@@ -47,9 +49,11 @@ public record CommitResult(
         return new CommitResult(index, time, others, allocated, effects, isUndo, objections, hidden);
     }
 
-    public CommitResult withHidden(Map<TargetId, Revision> others) { return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, others); }
+    public CommitResult withHidden(Map<TargetId, Revision> others) {
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, others);
+    }
 
-public CommitResult withEffects(List<DestructiveEffect> others) {
+    public CommitResult withEffects(List<DestructiveEffect> others) {
         return new CommitResult(index, time, targets, allocated, others, isUndo, objections, hidden);
     }
 

@@ -47,22 +47,28 @@ public record TargetChange(
     }
 
     /** Whether values have other owners now, and none has changed. */
-public boolean isOnlyOfOwners() { return migrated.isEmpty() && requested.isPresent() && edits.isEmpty(); }
+    public boolean isOnlyOfOwners() {
+        return migrated.isEmpty() && requested.isPresent() && edits.isEmpty();
+    }
 
-/** Tests whether a node that it changes is the output of services: the command asked for nothing at, above or below it. */
-public Predicate<Path> serviceOutput() {
-if (requested.isEmpty() || migrated.isPresent()) { return _ -> false; }
-Set<Path> own = requested.get().stream().map(Edit::path).collect(Collectors.toSet());
-Set<Path> aboveOwn = own.stream().flatMap(TargetChange::atAndAbove).collect(Collectors.toSet());
-return node -> !aboveOwn.contains(node) && atAndAbove(node).noneMatch(own::contains);
-}
+    /** Tests whether a node that it changes is the output of services: the command asked for nothing at, above or below it. */
+    public Predicate<Path> serviceOutput() {
+        if (requested.isEmpty() || migrated.isPresent()) {
+            return _ -> false;
+        }
+        Set<Path> own = requested.get().stream().map(Edit::path).collect(Collectors.toSet());
+        Set<Path> aboveOwn = own.stream().flatMap(TargetChange::atAndAbove).collect(Collectors.toSet());
+        return node -> !aboveOwn.contains(node) && atAndAbove(node).noneMatch(own::contains);
+    }
 
-/** Above an entry is its list as a whole, which an edit can write too. */
-private static Stream<Path> atAndAbove(Path node) {
-return Stream.iterate(node, at -> !at.isRoot(), Path::parent).flatMap(at -> Stream.of(at, at.parent().child(at.elements().getLast().name())));
-}
+    /** Above an entry is its list as a whole, which an edit can write too. */
+    private static Stream<Path> atAndAbove(Path node) {
+        return Stream.iterate(node, at -> !at.isRoot(), Path::parent)
+                .flatMap(at ->
+                        Stream.of(at, at.parent().child(at.elements().getLast().name())));
+    }
 
-/** The edits for people to read: without those that only carry a configuration over to another model. */
+    /** The edits for people to read: without those that only carry a configuration over to another model. */
     public List<Edit> ownEdits() {
         return migrated.filter(one -> !one.isWhole()).map(Migrated::edits).orElse(edits);
     }

@@ -22,21 +22,28 @@ import java.util.function.UnaryOperator;
 public record VisibleChanges(Models models, Authorizer authorizer) {
 
     /** Without the targets that only services changed, and that do not exist for the reader. */
-public Map<TargetId, TargetChange> withoutHiddenOutput(Map<TargetId, TargetChange> changes, Principal reader) {
-return Map.copyOf(Maps.filterEntries(changes, one -> !one.getValue().isOnlyOfServices() || authorizer.decide(reader, Action.READ, one.getKey()).allowsAnything()));
-}
+    public Map<TargetId, TargetChange> withoutHiddenOutput(Map<TargetId, TargetChange> changes, Principal reader) {
+        return Map.copyOf(Maps.filterEntries(
+                changes,
+                one -> !one.getValue().isOnlyOfServices()
+                        || authorizer.decide(reader, Action.READ, one.getKey()).allowsAnything()));
+    }
 
-/** A result as its principal may have it. Services write where the principal needs no rights. */
-public CommitResult of(CommitResult result, Principal principal) {
-Map<TargetId, TargetChange> output = Maps.filterValues(result.targets(), TargetChange::isOnlyOfServices);
-if (output.isEmpty() || output.size() == result.targets().size()) {
-return result; // a command that asks for no edit is the server's own, or names its targets itself
-}
-return result.withTargets(withoutHiddenOutput(result.targets(), principal))
-.withHidden(Maps.filterKeys(Maps.transformValues(output, TargetChange::revision), target -> !authorizer.decide(principal, Action.READ, target).allows(Path.ROOT)));
-}
+    /** A result as its principal may have it. Services write where the principal needs no rights. */
+    public CommitResult of(CommitResult result, Principal principal) {
+        Map<TargetId, TargetChange> output = Maps.filterValues(result.targets(), TargetChange::isOnlyOfServices);
+        if (output.isEmpty() || output.size() == result.targets().size()) {
+            return result; // a command that asks for no edit is the server's own, or names its targets itself
+        }
+        return result.withTargets(withoutHiddenOutput(result.targets(), principal))
+                .withHidden(Maps.filterKeys(
+                        Maps.transformValues(output, TargetChange::revision),
+                        target -> !authorizer
+                                .decide(principal, Action.READ, target)
+                                .allows(Path.ROOT)));
+    }
 
-/** The configuration before a migration is for a rollback alone. */
+    /** The configuration before a migration is for a rollback alone. */
     public TargetChange of(TargetChange change, Principal reader, TargetId target) {
         return of(change, reader, target, UnaryOperator.identity());
     }
@@ -54,8 +61,8 @@ return result.withTargets(withoutHiddenOutput(result.targets(), principal))
                         model, edits, less.apply(authorizer.visibility(decision, reader, target, model.root()))))
                 .orElseGet(() -> ofUnknownModel(edits, reader, target, decision));
         List<Edit> shown = seen.apply(change.edits());
-boolean showsServices = !shown.isEmpty() || (change.edits().isEmpty() && decision.allows(Path.ROOT));
-return new TargetChange(
+        boolean showsServices = !shown.isEmpty() || (change.edits().isEmpty() && decision.allows(Path.ROOT));
+        return new TargetChange(
                 change.model(),
                 change.revision(),
                 shown,

@@ -33,7 +33,7 @@ final class BlameSearch {
     private final Models models;
     private final Set<Path> open;
     private final Map<Path, Long> found = new HashMap<>();
-private final Set<Path> ofServices = new HashSet<>();
+    private final Set<Path> ofServices = new HashSet<>();
 
     /** @param open the leaves to find; those that are found are removed */
     BlameSearch(Models models, Set<Path> open) {
@@ -41,9 +41,11 @@ private final Set<Path> ofServices = new HashSet<>();
         this.open = open;
     }
 
-    boolean isOfService(Path leaf) { return ofServices.contains(leaf); }
+    boolean isOfService(Path leaf) {
+        return ofServices.contains(leaf);
+    }
 
-boolean isDone() {
+    boolean isDone() {
         return open.isEmpty();
     }
 
@@ -61,14 +63,17 @@ boolean isDone() {
         LoadedModel model = models.require(change.model()).model();
         Map<Path, String> carriedOver = change.migrated().map(this::before).orElse(Map.of());
         Predicate<Path> isOutput = change.serviceOutput();
-int openBefore = open.size();
+        int openBefore = open.size();
         for (Edit edit : change.edits()) {
             if (edit instanceof Edit.Put put && !Annotations.isAt(put.path())) {
                 Instance at = PathResolver.logged(model, put.path());
                 Map<Path, String> before = put.before() == null ? carriedOver : leaves(model, at, put.before());
                 leaves(model, at, put.json()).forEach((leaf, json) -> {
                     if (!json.equals(before.get(leaf)) && open.remove(leaf)) {
-                        found.put(leaf, transaction); if (isOutput.test(leaf)) { ofServices.add(leaf); }
+                        found.put(leaf, transaction);
+                        if (isOutput.test(leaf)) {
+                            ofServices.add(leaf);
+                        }
                     }
                 });
             }

@@ -215,7 +215,8 @@ public final class PastService {
             }
         }
         List<Blame.Leaf> found = new ArrayList<>();
-        leaves.forEach((leaf, json) -> found.add(new Blame.Leaf(leaf, json, search.transaction(leaf), search.isOfService(leaf))));
+        leaves.forEach((leaf, json) ->
+                found.add(new Blame.Leaf(leaf, json, search.transaction(leaf), search.isOfService(leaf))));
         return new Blame(present, found, transactions, search.isDone() ? Optional.empty() : Optional.of(before));
     }
 

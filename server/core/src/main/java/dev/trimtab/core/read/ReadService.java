@@ -33,7 +33,7 @@ public final class ReadService {
     private static final Path HINTS = Path.parse("/system/hints");
 
     private final Targets targets;
-private volatile Consumer<TargetId> derivedState = _ -> {};
+    private volatile Consumer<TargetId> derivedState = _ -> {};
     private final Authorizer authorizer;
     private final Audit audit;
     private volatile BiPredicate<TargetId, List<Path>> backends = (_, _) -> false;
@@ -56,7 +56,7 @@ private volatile Consumer<TargetId> derivedState = _ -> {};
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}, also when all of it is hidden
      */
     public VisibleTarget read(Principal principal, Action action, TargetId target) {
- derivedState.accept(target);
+        derivedState.accept(target);
         return find(principal, action, target).orElseThrow(() -> {
             if (!authorizer.decide(principal, action, target).allowsAnything()) {
                 audit.record(new AuditEvent(principal, AuditEvent.Action.READ, "read " + target, Outcome.DENIED));
@@ -215,6 +215,8 @@ private volatile Consumer<TargetId> derivedState = _ -> {};
         return targets.feed();
     }
 
-/** Sets who updates the state that follows from a target's configuration before a {@link #read}, so that a writer reads no older one. */
-public void deriveStateWith(Consumer<TargetId> updater) { derivedState = updater; }
+    /** Sets who updates the state that follows from a target's configuration before a {@link #read}, so that a writer reads no older one. */
+    public void deriveStateWith(Consumer<TargetId> updater) {
+        derivedState = updater;
+    }
 }

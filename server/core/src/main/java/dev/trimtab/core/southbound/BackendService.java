@@ -72,17 +72,18 @@ public final class BackendService {
      */
     public Awaited await(CommitResult commit, Duration wait, @Nullable Principal undoing) {
         Map<TargetId, Revision> revisions = new HashMap<>(commit.revisions());
-revisions.putAll(commit.hidden());
-List<TargetResult> results;
+        revisions.putAll(commit.hidden());
+        List<TargetResult> results;
         try {
             results = backends.awaitResults(commit.index(), revisions, wait);
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt(); return new Awaited(new HiddenResults(commit).of(List.of(), revisions.keySet()), false);
+            Thread.currentThread().interrupt();
+            return new Awaited(new HiddenResults(commit).of(List.of(), revisions.keySet()), false);
         }
         Set<TargetId> missing = new HashSet<>(Sets.filter(revisions.keySet(), backends::drives));
-results.forEach(result -> missing.remove(result.target()));
-List<TargetResult> shown = new HiddenResults(commit).of(results, missing);
-for (TargetResult result : shown) {
+        results.forEach(result -> missing.remove(result.target()));
+        List<TargetResult> shown = new HiddenResults(commit).of(results, missing);
+        for (TargetResult result : shown) {
             if (undoing != null && result.wasRefused()) {
                 throw transactions.undo(undoing, result).asException();
             }

@@ -57,36 +57,53 @@ record AllocatedValues(Models models, Targets targets, Authorizer authorizer, Cl
                         .ifPresent(found::add);
             }
         }
-        if (changes.values().stream().noneMatch(change -> change.requested().isPresent())) { return found; }
-return Stream.concat(found.stream(), ofTemplates(command.principal(), changes)).distinct().toList();
-}
+        if (changes.values().stream().noneMatch(change -> change.requested().isPresent())) {
+            return found;
+        }
+        return Stream.concat(found.stream(), ofTemplates(command.principal(), changes))
+                .distinct()
+                .toList();
+    }
 
-/** The values that instances got for the leaves which their templates allocate. */
-private Stream<Allocated> ofTemplates(Principal principal, Map<TargetId, TargetChange> changes) {
-NormalizedNode system = targets.require(TargetId.SYSTEM).snapshot().root();
-List<Allocated> found = new ArrayList<>();
-new TreeMap<>(changes).forEach((target, change) -> {
-Set<SchemaNode> leaves = claims.renderer().map(renderer -> renderer.allocatedLeaves(system, target)).orElse(Set.of());
-if (!leaves.isEmpty()) {
-var values = new Values(principal, target, change);
-models.findLoaded(change.model()).ifPresent(served -> written(served.model(), change, leaves).forEach(path -> values.at(path).ifPresent(found::add)));
-}
-});
-return found.stream();
-}
+    /** The values that instances got for the leaves which their templates allocate. */
+    private Stream<Allocated> ofTemplates(Principal principal, Map<TargetId, TargetChange> changes) {
+        NormalizedNode system = targets.require(TargetId.SYSTEM).snapshot().root();
+        List<Allocated> found = new ArrayList<>();
+        new TreeMap<>(changes).forEach((target, change) -> {
+            Set<SchemaNode> leaves = claims.renderer()
+                    .map(renderer -> renderer.allocatedLeaves(system, target))
+                    .orElse(Set.of());
+            if (!leaves.isEmpty() && change.migrated().isEmpty()) {
+                var values = new Values(principal, target, change);
+                models.findLoaded(change.model())
+                        .ifPresent(served -> written(served.model(), change, leaves)
+                                .forEach(path -> values.at(path).ifPresent(found::add)));
+            }
+        });
+        return found.stream();
+    }
 
-private static List<Path> written(LoadedModel model, TargetChange change, Set<SchemaNode> leaves) {
-List<Path> paths = new ArrayList<>();
-for (Edit edit : change.requestedEdits()) {
-Instance at = PathResolver.logged(model, edit.path());
-if (edit instanceof Edit.Put put && leaves.stream().anyMatch(leaf -> at.schema().path().contains(leaf.path()))) {
-Leaves.walk(at, TreeEdits.decode(model, at, put.json()), JsonWriter.Options.STRICT, Visibility.ALL, Existence.STORED, (path, schema, _) -> {
-if (leaves.contains(schema) && !schema.isSecret() && !path.hasWildcard()) { paths.add(path); }
-});
-}
-}
-return paths;
-}
+    private static List<Path> written(LoadedModel model, TargetChange change, Set<SchemaNode> leaves) {
+        List<Path> paths = new ArrayList<>();
+        for (Edit edit : change.requestedEdits()) {
+            Instance at = PathResolver.logged(model, edit.path());
+            if (edit instanceof Edit.Put put
+                    && leaves.stream().anyMatch(leaf -> at.schema().path().contains(leaf.path()))) {
+                Leaves.walk(
+                        at,
+                        TreeEdits.decode(model, at, put.json()),
+                        JsonWriter.Options.STRICT,
+                        Visibility.ALL,
+                        Existence.STORED,
+                        (path, schema, _) -> {
+                            if (leaves.contains(schema) && !schema.isSecret() && !path.hasWildcard()) {
+                                paths.add(path);
+                            }
+                        });
+            }
+        }
+        return paths;
+    }
 
     /** The leaves of one target after the command. */
     private final class Values {

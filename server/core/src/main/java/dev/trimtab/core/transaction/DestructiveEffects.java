@@ -141,25 +141,39 @@ final class DestructiveEffects {
     }
 
     /**
- * The effects as a principal may know them. Those at places that are hidden become one line for each target.
- *
- * @param changed targets of the same change; one of them stands in for a target that the principal does not know
- */
-    List<DestructiveEffect> seenBy(Principal principal, List<DestructiveEffect> effects, Set<TargetId> changed) { return effects.stream()
+     * The effects as a principal may know them. Those at places that are hidden become one line for each target.
+     *
+     * @param changed targets of the same change; one of them stands in for a target that the principal does not know
+     */
+    List<DestructiveEffect> seenBy(Principal principal, List<DestructiveEffect> effects, Set<TargetId> changed) {
+        return effects.stream()
                 .map(effect -> mayRead(principal, effect)
                         ? effect
                         : new DestructiveEffect(
-                                known(principal, effect.target(), changed), "", "", DestructiveEffect.Kind.UNKNOWN, Path.ROOT, HIDDEN))
+                                known(principal, effect.target(), changed),
+                                "",
+                                "",
+                                DestructiveEffect.Kind.UNKNOWN,
+                                Path.ROOT,
+                                HIDDEN))
                 .distinct()
                 .toList();
     }
 
     private TargetId known(Principal principal, TargetId target, Set<TargetId> changed) {
-return Stream.concat(Stream.of(target), changed.stream().filter(other -> !other.equals(TargetId.SYSTEM)).sorted())
-.filter(one -> Stream.of(Action.READ, Action.WRITE).anyMatch(action -> authorizer.decide(principal, action, one).allowsAnything())).findFirst().orElse(target);
-}
+        return Stream.concat(
+                        Stream.of(target),
+                        changed.stream()
+                                .filter(other -> !other.equals(TargetId.SYSTEM))
+                                .sorted())
+                .filter(one -> Stream.of(Action.READ, Action.WRITE)
+                        .anyMatch(action ->
+                                authorizer.decide(principal, action, one).allowsAnything()))
+                .findFirst()
+                .orElse(target);
+    }
 
-private boolean mayRead(Principal principal, DestructiveEffect effect) {
+    private boolean mayRead(Principal principal, DestructiveEffect effect) {
         var decision = authorizer.decide(principal, Action.READ, effect.target());
         Optional<TargetView> view = targets.findLoaded(effect.target());
         return decision.allows(Path.ROOT)

@@ -48,7 +48,8 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
     Map<TargetId, TargetChange> of(Command command, Map<TargetId, TargetChange> changes) {
         Principal principal = command.principal();
         Map<TargetId, TargetChange> seen = new HashMap<>();
-        visible.withoutHiddenOutput(changes, principal).forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
+        visible.withoutHiddenOutput(changes, principal)
+                .forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
         command.operations().stream()
                 .filter(operation -> !(operation instanceof Operation.Require))
                 .collect(Collectors.groupingBy(Operation::target))

@@ -79,7 +79,7 @@ public final class TransactionService implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TransactionService.class);
     private final ConfigStore store;
     private final VisibleChanges visible;
-private final DryRunChanges dryRuns;
+    private final DryRunChanges dryRuns;
     private final AllocatedValues allocated;
     private final EarlierTargets earlierTargets;
     private final Models models;
@@ -121,7 +121,7 @@ private final DryRunChanges dryRuns;
         this.audit = new CommandAudit(audit);
         this.store = store;
         this.visible = new VisibleChanges(models, authorizer);
-this.dryRuns = new DryRunChanges(visible, targets, authorizer, store.jumps());
+        this.dryRuns = new DryRunChanges(visible, targets, authorizer, store.jumps());
         this.earlierTargets = new EarlierTargets(store, models);
         this.models = models;
         this.plugins = plugins;
@@ -138,7 +138,7 @@ this.dryRuns = new DryRunChanges(visible, targets, authorizer, store.jumps());
                 new IdempotencyKeys(settings.idempotencyKeysMax()),
                 settings);
         this.allocated = new AllocatedValues(models, targets, authorizer, committer.claims());
-this.queue = new CommitThread(committer, settings);
+        this.queue = new CommitThread(committer, settings);
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.effects = new DestructiveEffects(targets, authorizer);
@@ -270,7 +270,8 @@ this.queue = new CommitThread(committer, settings);
     private CommitResult withVisibleEffects(Command command, CommitResult result) {
         return result.effects().isEmpty()
                 ? result
-                : result.withEffects(effects.seenBy(command.principal(), result.effects(), result.targets().keySet()));
+                : result.withEffects(effects.seenBy(
+                        command.principal(), result.effects(), result.targets().keySet()));
     }
 
     /**
@@ -323,7 +324,8 @@ this.queue = new CommitThread(committer, settings);
             try {
                 CommitResult committed = queue.commit(pending);
                 // It is committed, so nothing may refuse it any more.
-                CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> visible.of(committed, command.principal()).withAllocated(allocated.of(command, committed.targets()))
+                CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> visible.of(committed, command.principal())
+                        .withAllocated(allocated.of(command, committed.targets()))
                         .asUndo(command.isUndoForAdapters())
                         .withEffects(effects.of(
                                 command, requireNonNull(pending.parts().get()), removals)));
@@ -364,7 +366,9 @@ this.queue = new CommitThread(committer, settings);
      */
     public Optional<CommitResult> earlier(Principal principal, String idempotencyKey) {
         try {
-            return committer.earlier(principal, idempotencyKey, settings.commitTimeout()).map(result -> visible.of(result, principal));
+            return committer
+                    .earlier(principal, idempotencyKey, settings.commitTimeout())
+                    .map(result -> visible.of(result, principal));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw PendingCommand.GIVEN_UP.asException();
@@ -403,8 +407,7 @@ this.queue = new CommitThread(committer, settings);
             var allowed = new Command(command.principal(), allowedOperations.apply(mistakes), "", "", Map.of(), true);
             try {
                 Preview preview = committer.previews().of(allowed, mistakes, answers);
-                return preview.seen(
-                        dryRuns.of(allowed, preview.changes()), mistaken -> failures.of(command, mistaken));
+                return preview.seen(dryRuns.of(allowed, preview.changes()), mistaken -> failures.of(command, mistaken));
             } catch (UnansweredException e) {
                 answers = answers.with(e.questions());
             }
@@ -502,7 +505,8 @@ this.queue = new CommitThread(committer, settings);
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         Command command = rollback.command(request);
-        if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyOfServices()).keySet().stream().anyMatch(isGone)
+        if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyOfServices()).keySet().stream()
+                        .anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)
                 || !rights.mayDoAll(command, Action.WRITE)) {
             // Without the places: the history does not show all of them to everybody.
@@ -527,7 +531,8 @@ this.queue = new CommitThread(committer, settings);
                             () -> rollBack(RollbackCommand.automatic(principal, refusal.index(), reason), () -> false));
             return new Failure.Refused(refusal.target(), refusal.index(), refusal.message(), undone.index());
         } catch (FailureException e) {
-            String why = refusal.message() + "; it could not be undone: " + failures.of(principal, e.failure()).message();
+            String why = refusal.message() + "; it could not be undone: "
+                    + failures.of(principal, e.failure()).message();
             return new Failure.Refused(refusal.target(), refusal.index(), why, 0);
         }
     }

@@ -39,30 +39,45 @@ record VisibleFailures(Authorizer authorizer) {
             "(.*?: it (?:is taken|overlaps|is not in|is the network or broadcast address of))(?: \\S+)? at (/.*)",
             Pattern.DOTALL);
 
-    
-
     /** A hidden target that only the command's services reach is not named: the command's first target stands in. */
-FailureException of(Command command, FailureException thrown) {
-if (thrown instanceof MistakesException all) { return new MistakesException(of(command, all.failure()), of(command, all.mistakes())); }
-return thrown.failure() instanceof Failure.Invalid || thrown.failure() instanceof Failure.NoRoom ? of(command, thrown.failure()).asException() : thrown;
-}
+    FailureException of(Command command, FailureException thrown) {
+        if (thrown instanceof MistakesException all) {
+            return new MistakesException(of(command, all.failure()), of(command, all.mistakes()));
+        }
+        return thrown.failure() instanceof Failure.Invalid || thrown.failure() instanceof Failure.NoRoom
+                ? of(command, thrown.failure()).asException()
+                : thrown;
+    }
 
-private Failure of(Command command, Failure failure) {
-return switch (failure) {
-case Failure.Invalid(TargetId target, List<Violation> violations) when isHidden(command, target) -> new Failure.Invalid(standIn(command), violations.stream().map(VisibleFailures::somewhere).toList());
-case Failure.NoRoom(TargetId target, var _) when isHidden(command, target) -> new Failure.NoRoom(standIn(command), "there is no room for this change at " + SOMEWHERE + "; an administrator sees why");
-default -> of(command.principal(), failure);
-};
-}
+    private Failure of(Command command, Failure failure) {
+        return switch (failure) {
+            case Failure.Invalid(TargetId target, List<Violation> violations)
+            when isHidden(command, target) ->
+                new Failure.Invalid(
+                        standIn(command),
+                        violations.stream().map(VisibleFailures::somewhere).toList());
+            case Failure.NoRoom(TargetId target, var _)
+            when isHidden(command, target) ->
+                new Failure.NoRoom(
+                        standIn(command),
+                        "there is no room for this change at " + SOMEWHERE + "; an administrator sees why");
+            default -> of(command.principal(), failure);
+        };
+    }
 
-private boolean isHidden(Command command, TargetId target) {
-return !authorizer.decide(command.principal(), Action.READ, target).allowsAnything() && !command.operations().isEmpty() && !command.expected().containsKey(target)
- && command.operations().stream().noneMatch(operation -> operation.target().equals(target));
-}
+    private boolean isHidden(Command command, TargetId target) {
+        return !authorizer.decide(command.principal(), Action.READ, target).allowsAnything()
+                && !command.operations().isEmpty()
+                && !command.expected().containsKey(target)
+                && command.operations().stream()
+                        .noneMatch(operation -> operation.target().equals(target));
+    }
 
-private static TargetId standIn(Command command) { return command.operations().getFirst().target(); }
+    private static TargetId standIn(Command command) {
+        return command.operations().getFirst().target();
+    }
 
-List<Objection> ofObjections(Command command, List<Objection> objections) {
+    List<Objection> ofObjections(Command command, List<Objection> objections) {
         return objections.stream()
                 .map(one -> one instanceof Objection.Denial(Check check, FailureException refusal)
                         ? new Objection.Denial(check, of(command, refusal))
@@ -72,7 +87,12 @@ List<Objection> ofObjections(Command command, List<Objection> objections) {
 
     List<Mistake> of(Command command, List<Mistake> mistakes) {
         return mistakes.stream()
-                .map(mistake -> new Mistake(mistake.operation(), mistake.operation() == 0 && isHidden(command, mistake.target()) ? standIn(command) : mistake.target(), of(command, mistake.failure())))
+                .map(mistake -> new Mistake(
+                        mistake.operation(),
+                        mistake.operation() == 0 && isHidden(command, mistake.target())
+                                ? standIn(command)
+                                : mistake.target(),
+                        of(command, mistake.failure())))
                 .toList();
     }
 

@@ -51,7 +51,8 @@ public record ApproverWarnings(People people, Authorizer authorizer) {
     }
 
     /** The groups that would let a member read the rest, under the built-in policy. */
-    private List<String> missingGroups(Principal member, Set<String> groups, ChangeRequest request, Map<TargetId, TargetChange> shown) {
+    private List<String> missingGroups(
+            Principal member, Set<String> groups, ChangeRequest request, Map<TargetId, TargetChange> shown) {
         List<String> missing = new ArrayList<>();
         for (String name : request.targets()) {
             var target = new TargetId(name);
@@ -70,11 +71,15 @@ public record ApproverWarnings(People people, Authorizer authorizer) {
                 missing.add("subscriber-data@" + name);
             }
         }
-        if (groups.stream().filter(member.groups()::contains).noneMatch(group -> request.outputsFor(group).stream()
-.allMatch(target -> shown.containsKey(target) ? reads(member, target, shown.get(target)) : authorizer.decide(member, Action.READ, target).allowsAnything()))) {
-missing.add("the readers of the targets that the service writes");
-}
-return missing;
+        if (groups.stream()
+                .filter(member.groups()::contains)
+                .noneMatch(group -> request.outputsFor(group).stream()
+                        .allMatch(target -> shown.containsKey(target)
+                                ? reads(member, target, shown.get(target))
+                                : authorizer.decide(member, Action.READ, target).allowsAnything()))) {
+            missing.add("the readers of the targets that the service writes");
+        }
+        return missing;
     }
 
     private boolean reads(Principal member, TargetId target, @Nullable TargetChange change) {

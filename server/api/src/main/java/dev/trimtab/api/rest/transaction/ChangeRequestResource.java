@@ -110,8 +110,8 @@ public record ChangeRequestResource(
                     .asException();
         }
         if (draft == null || !(request.reviewerCommits() || request.author().equals(principal.subject()))) {
-            throw new Failure.FailedPrecondition(
-                            request.author() + " commits request " + request.id() + " once it is approved" + (draft == null ? ", by sending the same change again" : ""))
+            throw new Failure.FailedPrecondition(request.author() + " commits request " + request.id()
+                            + " once it is approved" + (draft == null ? ", by sending the same change again" : ""))
                     .asException();
         }
         sets.commit(ctx, principal, draft.id(), request.comment());

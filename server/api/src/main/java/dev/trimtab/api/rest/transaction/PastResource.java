@@ -87,7 +87,10 @@ public final class PastResource {
         out.writeRawValue(leaf.json());
         if (leaf.transaction() > 0) {
             out.writeNumberField("transaction", leaf.transaction());
-        } if (leaf.isOfService()) { out.writeBooleanField("service", true); }
+        }
+        if (leaf.isOfService()) {
+            out.writeBooleanField("service", true);
+        }
         out.writeEndObject();
     }
 

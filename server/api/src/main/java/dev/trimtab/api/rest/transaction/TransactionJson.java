@@ -105,8 +105,11 @@ public final class TransactionJson {
     public static void change(TargetChange change, ObjectNode json) {
         change.migrated().ifPresent(migrated -> json.set("migrated", migrated(migrated)));
         if (change.migrated().isEmpty() || !change.ownEdits().isEmpty()) {
-            json.set("edits", edits(change)); }
-if (change.isOnlyOfOwners()) { json.put("only-ownership", true); }
+            json.set("edits", edits(change));
+        }
+        if (change.isOnlyOfOwners()) {
+            json.put("only-ownership", true);
+        }
     }
 
     private static ObjectNode migrated(Migrated migrated) {
@@ -131,16 +134,22 @@ if (change.isOnlyOfOwners()) { json.put("only-ownership", true); }
         }
     }
 
-    static ArrayNode edits(TargetChange change) { return edits(change.ownEdits(), change.serviceOutput()); }
+    static ArrayNode edits(TargetChange change) {
+        return edits(change.ownEdits(), change.serviceOutput());
+    }
 
-public static ArrayNode edits(List<Edit> edits) { return edits(edits, _ -> false); }
+    public static ArrayNode edits(List<Edit> edits) {
+        return edits(edits, _ -> false);
+    }
 
-private static ArrayNode edits(List<Edit> edits, Predicate<Path> isOfService) {
+    private static ArrayNode edits(List<Edit> edits, Predicate<Path> isOfService) {
         ArrayNode array = Json.array();
         for (Edit edit : edits) {
             ObjectNode json = array.addObject().put("path", edit.path().toString());
-            if (isOfService.test(edit.path())) { json.put("service", true); }
-switch (edit) {
+            if (isOfService.test(edit.path())) {
+                json.put("service", true);
+            }
+            switch (edit) {
                 case Edit.Put put -> {
                     if (put.before() != null) {
                         json.putRawValue("before", new RawValue(put.before()));

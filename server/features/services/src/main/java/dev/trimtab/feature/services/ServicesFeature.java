@@ -31,11 +31,23 @@ public final class ServicesFeature implements Feature {
         faults = new TemplateAlarms(catalogs, platform.targets(), platform.models());
     }
 
-@Override public List<Controller> controllers() { return List.of(status); }
+    @Override
+    public List<Controller> controllers() {
+        return List.of(status);
+    }
 
-@Override public void routes(RestApi api) { resource.addTo(api); }
+    @Override
+    public void routes(RestApi api) {
+        resource.addTo(api);
+    }
 
-@Override public List<AlarmSource> alarms() { return List.of(faults); }
+    @Override
+    public List<AlarmSource> alarms() {
+        return List.of(faults);
+    }
 
-@Override public void metrics(Samples samples) { status.metrics(samples); }
+    @Override
+    public void metrics(Samples samples) {
+        status.metrics(samples);
+    }
 }

@@ -12,22 +12,41 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class HiddenEffectsTest {
-@Test void effectOnAHiddenTargetIsToldAtTheInstancesTarget() {
-try (var lab = new Lab()) {
-lab.commit(Lab.net("a", "{'vlan':1}"));
-lab.transactions.askForEffects(new CoreLosesData());
-var delete = new Command(Lab.ALICE, List.of(Lab.delete("acme", "/net[name=a]")));
+    @Test
+    void effectOnAHiddenTargetIsToldAtTheInstancesTarget() {
+        try (var lab = new Lab()) {
+            lab.commit(Lab.net("a", "{'vlan':1}"));
+            lab.transactions.askForEffects(new CoreLosesData());
+            var delete = new Command(Lab.ALICE, List.of(Lab.delete("acme", "/net[name=a]")));
 
-assertThat(List.of(lab.transactions.commit(delete.asDryRun()).effects(), lab.transactions.effects(Lab.ALICE, lab.transactions.preview(delete)), lab.transactions.commit(delete).effects()))
-.allSatisfy(effects -> assertThat(effects).singleElement().asString().contains("acme", "cannot repair").doesNotContain("core"));
-}
-}
+            assertThat(List.of(
+                            lab.transactions.commit(delete.asDryRun()).effects(),
+                            lab.transactions.effects(Lab.ALICE, lab.transactions.preview(delete)),
+                            lab.transactions.commit(delete).effects()))
+                    .allSatisfy(effects -> assertThat(effects)
+                            .singleElement()
+                            .asString()
+                            .contains("acme", "cannot repair")
+                            .doesNotContain("core"));
+        }
+    }
 
-private static final class CoreLosesData implements EffectSource {
-@Override public boolean mayHaveEffects(TargetId target) { return target.value().equals("core"); }
+    private static final class CoreLosesData implements EffectSource {
+        @Override
+        public boolean mayHaveEffects(TargetId target) {
+            return target.value().equals("core");
+        }
 
-@Override public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, boolean isUndo, boolean isUnconfirmed) { return ofRemoval(before, isUnconfirmed); }
+        @Override
+        public List<DestructiveEffect> ofChange(
+                TargetSnapshot before, TargetSnapshot after, boolean isUndo, boolean isUnconfirmed) {
+            return ofRemoval(before, isUnconfirmed);
+        }
 
-@Override public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed) { return List.of(new DestructiveEffect(present.target(), "core", "core", DestructiveEffect.Kind.DELETE, Path.ROOT, "deletes the core")); }
-}
+        @Override
+        public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed) {
+            return List.of(new DestructiveEffect(
+                    present.target(), "core", "core", DestructiveEffect.Kind.DELETE, Path.ROOT, "deletes the core"));
+        }
+    }
 }

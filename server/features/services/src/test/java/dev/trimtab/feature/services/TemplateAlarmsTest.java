@@ -16,24 +16,37 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 final class TemplateAlarmsTest {
-@Test void storedTemplateThatLacksItsModelsIsAnAlarm() {
-try (var lab = new Lab()) {
-ServedModel system = lab.targets.require(TargetId.SYSTEM).snapshot().served();
-var raised = new Raised(new ArrayList<>());
+    @Test
+    void storedTemplateThatLacksItsModelsIsAnAlarm() {
+        try (var lab = new Lab()) {
+            ServedModel system = lab.targets.require(TargetId.SYSTEM).snapshot().served();
+            var raised = new Raised(new ArrayList<>());
 
-new TemplateAlarms(new CatalogReader(system.model()), lab.targets, new Models(system, List.of())).check(raised);
+            new TemplateAlarms(new CatalogReader(system.model()), lab.targets, new Models(system, List.of()))
+                    .check(raised);
 
-assertThat(raised.all()).singleElement().asString().contains("service-template", "service[name=net]", "line ");
-}
-}
+            assertThat(raised.all())
+                    .singleElement()
+                    .asString()
+                    .contains("service-template", "service[name=net]", "line ");
+        }
+    }
 
-private record Raised(List<Finding> all) implements Findings {
-@Override public void raise(Finding finding) { all.add(finding); }
+    private record Raised(List<Finding> all) implements Findings {
+        @Override
+        public void raise(Finding finding) {
+            all.add(finding);
+        }
 
-@Override public void keep(Predicate<AlarmId> unknown) {}
+        @Override
+        public void keep(Predicate<AlarmId> unknown) {}
 
-@Override public void keepBriefly(Predicate<AlarmId> unknown) {}
+        @Override
+        public void keepBriefly(Predicate<AlarmId> unknown) {}
 
-@Override public boolean isRaised(AlarmId id) { return false; }
-}
+        @Override
+        public boolean isRaised(AlarmId id) {
+            return false;
+        }
+    }
 }

@@ -53,13 +53,20 @@ public final class ServiceRenderer implements Renderer {
         return catalogs.in(system).byTarget().containsKey(target);
     }
 
-    @Override public Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target) {
-Catalog catalog = catalogs.in(system);
-return !catalog.byTarget().containsKey(target) ? Set.of() : catalog.byTarget().get(target).stream().filter(offer -> offer.home().id().equals(target))
-.flatMap(offer -> catalogs.compile(catalog, models::findLoaded).of(offer).stream()).flatMap(template -> template.pools().stream()).map(pool -> pool.leaf().node()).collect(Collectors.toSet());
-}
+    @Override
+    public Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target) {
+        Catalog catalog = catalogs.in(system);
+        return !catalog.byTarget().containsKey(target)
+                ? Set.of()
+                : catalog.byTarget().get(target).stream()
+                        .filter(offer -> offer.home().id().equals(target))
+                        .flatMap(offer -> catalogs.compile(catalog, models::findLoaded).of(offer).stream())
+                        .flatMap(template -> template.pools().stream())
+                        .map(pool -> pool.leaf().node())
+                        .collect(Collectors.toSet());
+    }
 
-@Override
+    @Override
     public boolean isSame(@Nullable NormalizedNode system, @Nullable NormalizedNode other) {
         return catalogs.in(system).offers().equals(catalogs.in(other).offers());
     }

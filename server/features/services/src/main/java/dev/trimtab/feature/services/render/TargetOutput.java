@@ -129,7 +129,9 @@ final class TargetOutput {
         }
         Resolution resolution = applied.resolution();
         Claims after = resolution.claims();
-        if (added.size() > removed.size() && after.all().size() > CLAIMS_MAX && Check.MEMORY.appliesTo(workspace.command().source())) {
+        if (added.size() > removed.size()
+                && after.all().size() > CLAIMS_MAX
+                && Check.MEMORY.appliesTo(workspace.command().source())) {
             throw new Failure.FailedPrecondition("services would have more than " + CLAIMS_MAX
                             + " claims on one target; give the server a larger heap")
                     .asException();
@@ -157,11 +159,14 @@ final class TargetOutput {
     }
 
     private List<Claim> changed(Set<NodeKey> touched, Claims after) {
-Stream<Claim> marked = touched.stream().filter(node -> !hasSameMarks(node, after)).flatMap(node -> Stream.ofNullable(after.winner(node))).filter(claim -> !added.contains(claim));
-return Streams.concat(added.stream(), removed.stream(), marked).toList();
-}
+        Stream<Claim> marked = touched.stream()
+                .filter(node -> !hasSameMarks(node, after))
+                .flatMap(node -> Stream.ofNullable(after.winner(node)))
+                .filter(claim -> !added.contains(claim));
+        return Streams.concat(added.stream(), removed.stream(), marked).toList();
+    }
 
-private boolean hasSameMarks(NodeKey node, Claims after) {
+    private boolean hasSameMarks(NodeKey node, Claims after) {
         return before.preset().contains(node) == after.preset().contains(node)
                 && before.overridden().contains(node) == after.overridden().contains(node);
     }

@@ -18,54 +18,89 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** Reads how the backends of one target stand. Not thread-safe. */
 final class BackendSync {
-private final Targets targets;
-private final ResultStore results;
-private final TargetId target;
-private final Instance state;
-private Standing last = new Standing(Status.PENDING, 0);
+    private final Targets targets;
+    private final ResultStore results;
+    private final TargetId target;
+    private final Instance state;
+    private Standing last = new Standing(Status.PENDING, 0);
 
-/**
- * What is known of a target's backends.
- *
- * @param status of the values that have not changed since the revision {@code applied}
- */
-record Standing(Status status, long applied) {}
+    /**
+     * What is known of a target's backends.
+     *
+     * @param status of the values that have not changed since the revision {@code applied}
+     */
+    record Standing(Status status, long applied) {}
 
-BackendSync(Targets targets, ResultStore results, TargetId target) {
-this.targets = targets; this.results = results; this.target = target;
-this.state = PathResolver.resolve(targets.require(TargetId.SYSTEM).model(), TargetOperations.path(target).child("state"));
-}
+    BackendSync(Targets targets, ResultStore results, TargetId target) {
+        this.targets = targets;
+        this.results = results;
+        this.target = target;
+        this.state = PathResolver.resolve(
+                targets.require(TargetId.SYSTEM).model(),
+                TargetOperations.path(target).child("state"));
+    }
 
-Standing last() { return last; }
+    Standing last() {
+        return last;
+    }
 
-Standing read() {
-last = targets.backends(target).isEmpty() ? new Standing(Status.NO_BACKEND, Long.MAX_VALUE)
- : targets.require(TargetId.SYSTEM).read(state.id(), Content.STATE).map(this::standing).orElse(new Standing(Status.PENDING, 0));
-return last;
-}
+    Standing read() {
+        last = targets.backends(target).isEmpty()
+                ? new Standing(Status.NO_BACKEND, Long.MAX_VALUE)
+                : targets.require(TargetId.SYSTEM)
+                        .read(state.id(), Content.STATE)
+                        .map(this::standing)
+                        .orElse(new Standing(Status.PENDING, 0));
+        return last;
+    }
 
-private Standing standing(NormalizedNode node) {
-Status sync = child(node, "sync").map(leaf -> leaf.body().toString()).filter(word -> !word.equals("none")).map(Status::of).orElse(Status.PENDING);
-if (sync.isSettled()) { return new Standing(sync, Math.min(applied(node), delivered())); }
-// A later change that is on its way takes no evidence from the values that it leaves alone.
-return sync == Status.PENDING && last.status().isSettled() && intended() > last.applied() ? last : new Standing(sync, 0);
-}
+    private Standing standing(NormalizedNode node) {
+        Status sync = child(node, "sync")
+                .map(leaf -> leaf.body().toString())
+                .filter(word -> !word.equals("none"))
+                .map(Status::of)
+                .orElse(Status.PENDING);
+        if (sync.isSettled()) {
+            return new Standing(sync, Math.min(applied(node), delivered()));
+        }
+        // A later change that is on its way takes no evidence from the values that it leaves alone.
+        return sync == Status.PENDING && last.status().isSettled() && intended() > last.applied()
+                ? last
+                : new Standing(sync, 0);
+    }
 
-private long intended() { return targets.findLoaded(target).map(view -> view.snapshot().revision().value()).orElse(0L); }
+    private long intended() {
+        return targets.findLoaded(target)
+                .map(view -> view.snapshot().revision().value())
+                .orElse(0L);
+    }
 
-private long applied(NormalizedNode node) {
-List<NormalizedNode> backends = child(node, "backend").map(list -> List.<NormalizedNode>copyOf(((MapNode) list).body())).orElse(List.of(node));
-return backends.size() < targets.backends(target).size() ? 0 : backends.stream()
- .mapToLong(backend -> child(backend, "applied-revision").map(leaf -> ((Number) leaf.body()).longValue()).orElse(0L)).min().orElse(0);
-}
+    private long applied(NormalizedNode node) {
+        List<NormalizedNode> backends = child(node, "backend")
+                .map(list -> List.<NormalizedNode>copyOf(((MapNode) list).body()))
+                .orElse(List.of(node));
+        return backends.size() < targets.backends(target).size()
+                ? 0
+                : backends.stream()
+                        .mapToLong(backend -> child(backend, "applied-revision")
+                                .map(leaf -> ((Number) leaf.body()).longValue())
+                                .orElse(0L))
+                        .min()
+                        .orElse(0);
+    }
 
-/** An adapter may accept a revision before its systems have it. */
-private long delivered() {
-return targets.backends(target).stream().flatMap(name -> results.undelivered(new BackendId(target, name)).stream())
- .filter(result -> result.status() == TargetResult.Status.PENDING).mapToLong(result -> result.revision().value() - 1).min().orElse(Long.MAX_VALUE);
-}
+    /** An adapter may accept a revision before its systems have it. */
+    private long delivered() {
+        return targets.backends(target).stream()
+                .flatMap(name -> results.undelivered(new BackendId(target, name)).stream())
+                .filter(result -> result.status() == TargetResult.Status.PENDING)
+                .mapToLong(result -> result.revision().value() - 1)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
 
-private Optional<NormalizedNode> child(NormalizedNode parent, String name) {
-return NormalizedNodes.getDirectChild(parent, Objects.requireNonNull(state.schema().child(name)).id());
-}
+    private Optional<NormalizedNode> child(NormalizedNode parent, String name) {
+        return NormalizedNodes.getDirectChild(
+                parent, Objects.requireNonNull(state.schema().child(name)).id());
+    }
 }

@@ -11,12 +11,18 @@ import java.util.SortedMap;
  */
 public record InstanceStatus(ServiceInstance instance, Status status, SortedMap<TargetId, Share> targets) {
 
-/** Its part of one target. */
-public record Share(Status status, int values) {
-Share plus(Share other) { return new Share(status.orWorse(other.status), values + other.values); }
-}
+    /** Its part of one target. */
+    public record Share(Status status, int values) {
+        Share plus(Share other) {
+            return new Share(status.orWorse(other.status), values + other.values);
+        }
+    }
 
-public String mode() { return status == Status.SUSPENDED || status == Status.DETACHED ? status.word() : "active"; }
+    public String mode() {
+        return status == Status.SUSPENDED || status == Status.DETACHED ? status.word() : "active";
+    }
 
-public int values() { return targets.values().stream().mapToInt(Share::values).sum(); }
+    public int values() {
+        return targets.values().stream().mapToInt(Share::values).sum();
+    }
 }

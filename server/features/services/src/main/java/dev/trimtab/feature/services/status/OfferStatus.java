@@ -22,68 +22,94 @@ import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 
 /** The instances of one offer, each with its status. Not thread-safe. */
 final class OfferStatus {
-final Offer offer;
-final NavigableMap<String, Status> byEntry = new TreeMap<>();
-final Multiset<Status> counts = EnumMultiset.create(Status.class);
+    final Offer offer;
+    final NavigableMap<String, Status> byEntry = new TreeMap<>();
+    final Multiset<Status> counts = EnumMultiset.create(Status.class);
 
-private final List<PathElement> list;
-private final LoadedModel model;
-private final StateTree state;
+    private final List<PathElement> list;
+    private final LoadedModel model;
+    private final StateTree state;
 
-OfferStatus(Offer offer, Template template) {
-this.offer = offer;
-this.list = template.instances().node().path().elements();
-this.model = template.models().getFirst().model();
-this.state = new StateTree(model);
-}
+    OfferStatus(Offer offer, Template template) {
+        this.offer = offer;
+        this.list = template.instances().node().path().elements();
+        this.model = template.models().getFirst().model();
+        this.state = new StateTree(model);
+    }
 
-ServiceInstance instance(String entry) { return new ServiceInstance(offer.definition().name(), offer.home().id(), entry); }
+    ServiceInstance instance(String entry) {
+        return new ServiceInstance(offer.definition().name(), offer.home().id(), entry);
+    }
 
-/** The instance that a node is, or is in. */
-Optional<ServiceInstance> instanceAt(Path node) {
-List<PathElement> elements = node.elements();
-return elements.size() >= list.size() && meetsList(elements) && !elements.get(list.size() - 1).keys().isEmpty()
- ? Optional.of(instance(new Path(elements.subList(0, list.size())).toString())) : Optional.empty();
-}
+    /** The instance that a node is, or is in. */
+    Optional<ServiceInstance> instanceAt(Path node) {
+        List<PathElement> elements = node.elements();
+        return elements.size() >= list.size()
+                        && meetsList(elements)
+                        && !elements.get(list.size() - 1).keys().isEmpty()
+                ? Optional.of(instance(new Path(elements.subList(0, list.size())).toString()))
+                : Optional.empty();
+    }
 
-private boolean meetsList(List<PathElement> elements) {
-return IntStream.range(0, Math.min(list.size(), elements.size())).allMatch(i -> list.get(i).name().equals(elements.get(i).name()));
-}
+    private boolean meetsList(List<PathElement> elements) {
+        return IntStream.range(0, Math.min(list.size(), elements.size()))
+                .allMatch(i -> list.get(i).name().equals(elements.get(i).name()));
+    }
 
-/** Takes an edit of the offer's target, and returns the instances that need an {@link #update}. */
-List<ServiceInstance> follow(Path edited, TargetSnapshot after) {
-Optional<ServiceInstance> one = instanceAt(edited);
-if (one.isPresent() || !meetsList(edited.elements())) { return one.stream().toList(); }
-String prefix = edited.toString();
-byEntry.tailMap(prefix).keySet().stream().takeWhile(entry -> entry.startsWith(prefix)).toList().forEach(this::forget);
-state.delete(PathResolver.logged(model, edited));
-Path pattern = edited.append(new Path(list.subList(edited.elements().size(), list.size())));
-return PathResolver.expand(model, pattern, after.root()).stream().map(match -> instance(match.instance().path().toString())).toList();
-}
+    /** Takes an edit of the offer's target, and returns the instances that need an {@link #update}. */
+    List<ServiceInstance> follow(Path edited, TargetSnapshot after) {
+        Optional<ServiceInstance> one = instanceAt(edited);
+        if (one.isPresent() || !meetsList(edited.elements())) {
+            return one.stream().toList();
+        }
+        String prefix = edited.toString();
+        byEntry.tailMap(prefix).keySet().stream()
+                .takeWhile(entry -> entry.startsWith(prefix))
+                .toList()
+                .forEach(this::forget);
+        state.delete(PathResolver.logged(model, edited));
+        Path pattern = edited.append(new Path(list.subList(edited.elements().size(), list.size())));
+        return PathResolver.expand(model, pattern, after.root()).stream()
+                .map(match -> instance(match.instance().path().toString()))
+                .toList();
+    }
 
-private void forget(String entry) { counts.remove(byEntry.remove(entry)); }
+    private void forget(String entry) {
+        counts.remove(byEntry.remove(entry));
+    }
 
-/** @param ofValues the status that it has if it exists and is active */
-void update(ServiceInstance instance, TargetSnapshot home, Status ofValues) {
-Instance at = PathResolver.logged(model, instance.path());
-if (!(home.read(at.id()).orElse(null) instanceof MapEntryNode entry)) {
-forget(instance.entry());
-state.delete(at);
-return;
-}
-Status status = home.read(PathResolver.logged(model, at.path().child("service").child("mode")).id())
- .map(mode -> mode.body().toString()).filter(mode -> mode.equals("suspended") || mode.equals("detached")).map(Status::of).orElse(ofValues);
-Status before = byEntry.put(instance.entry(), status);
-if (before != status) {
-counts.remove(before);
-counts.add(status);
-state.put(at, entry, status);
-}
-}
+    /** @param ofValues the status that it has if it exists and is active */
+    void update(ServiceInstance instance, TargetSnapshot home, Status ofValues) {
+        Instance at = PathResolver.logged(model, instance.path());
+        if (!(home.read(at.id()).orElse(null) instanceof MapEntryNode entry)) {
+            forget(instance.entry());
+            state.delete(at);
+            return;
+        }
+        Status status = home.read(
+                        PathResolver.logged(model, at.path().child("service").child("mode"))
+                                .id())
+                .map(mode -> mode.body().toString())
+                .filter(mode -> mode.equals("suspended") || mode.equals("detached"))
+                .map(Status::of)
+                .orElse(ofValues);
+        Status before = byEntry.put(instance.entry(), status);
+        if (before != status) {
+            counts.remove(before);
+            counts.add(status);
+            state.put(at, entry, status);
+        }
+    }
 
-void show(Targets targets, Instant now) { state.commit().ifPresent(tree -> targets.show(offer.home().id(), reporter(), model, tree, now)); }
+    void show(Targets targets, Instant now) {
+        state.commit().ifPresent(tree -> targets.show(offer.home().id(), reporter(), model, tree, now));
+    }
 
-void withdraw(Targets targets, Instant now) { targets.show(offer.home().id(), reporter(), model, null, now); }
+    void withdraw(Targets targets, Instant now) {
+        targets.show(offer.home().id(), reporter(), model, null, now);
+    }
 
-private String reporter() { return "service " + offer.definition().name(); }
+    private String reporter() {
+        return "service " + offer.definition().name();
+    }
 }

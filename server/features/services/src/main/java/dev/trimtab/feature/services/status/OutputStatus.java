@@ -15,67 +15,99 @@ import java.util.function.Consumer;
 
 /** How the values of each instance stand on one target. Not thread-safe. */
 final class OutputStatus {
-private final BackendSync backends;
-private final Consumer<ServiceInstance> outdated;
+    private final BackendSync backends;
+    private final Consumer<ServiceInstance> outdated;
 
-/** The revision that an instance waits for, until the backends have applied it. */
-private final Map<ServiceInstance, Long> waiting = new TreeMap<>();
+    /** The revision that an instance waits for, until the backends have applied it. */
+    private final Map<ServiceInstance, Long> waiting = new TreeMap<>();
 
-private final SetMultimap<ServiceInstance, Claim> overruled = HashMultimap.create();
-private final SetMultimap<ServiceInstance, Claim> overridden = HashMultimap.create();
-private Claims claims = Claims.NONE;
+    private final SetMultimap<ServiceInstance, Claim> overruled = HashMultimap.create();
+    private final SetMultimap<ServiceInstance, Claim> overridden = HashMultimap.create();
+    private Claims claims = Claims.NONE;
 
-/** @param outdated is told of each instance whose status may have changed */
-OutputStatus(BackendSync backends, Consumer<ServiceInstance> outdated) { this.backends = backends; this.outdated = outdated; }
+    /** @param outdated is told of each instance whose status may have changed */
+    OutputStatus(BackendSync backends, Consumer<ServiceInstance> outdated) {
+        this.backends = backends;
+        this.outdated = outdated;
+    }
 
-Claims claims() { return claims; }
+    Claims claims() {
+        return claims;
+    }
 
-/** Takes the claims of the next revision. */
-void follow(Claims next, Collection<Claim> changed, long revision) {
-Claims before = claims;
-claims = next;
-changed.forEach(claim -> note(claim, revision));
-changed.stream().map(Claim::node).filter(node -> hasOtherValue(before, node)).distinct().flatMap(next::on).forEach(claim -> note(claim, revision));
-}
+    /** Takes the claims of the next revision. */
+    void follow(Claims next, Collection<Claim> changed, long revision) {
+        Claims before = claims;
+        claims = next;
+        changed.forEach(claim -> note(claim, revision));
+        changed.stream()
+                .map(Claim::node)
+                .filter(node -> hasOtherValue(before, node))
+                .distinct()
+                .flatMap(next::on)
+                .forEach(claim -> note(claim, revision));
+    }
 
-private boolean hasOtherValue(Claims before, NodeKey node) {
-Claim old = before.winner(node);
-return old != null && (isOverruled(old) || before.overridden().contains(node) != claims.overridden().contains(node));
-}
+    private boolean hasOtherValue(Claims before, NodeKey node) {
+        Claim old = before.winner(node);
+        return old != null
+                && (isOverruled(old)
+                        || before.overridden().contains(node)
+                                != claims.overridden().contains(node));
+    }
 
-private boolean isOverruled(Claim claim) {
-Claim winner = claims.winner(claim.node());
-return winner != null && !winner.value().equals(claim.value());
-}
+    private boolean isOverruled(Claim claim) {
+        Claim winner = claims.winner(claim.node());
+        return winner != null && !winner.value().equals(claim.value());
+    }
 
-private void note(Claim claim, long revision) {
-ServiceInstance instance = claim.by().instance();
-overruled.remove(instance, claim);
-overridden.remove(instance, claim);
-if (isOverruled(claim) && claims.all().contains(claim)) { overruled.put(instance, claim); }
-if (claims.overridden().contains(claim.node()) && claims.all().contains(claim)) { overridden.put(instance, claim); }
-if (values(instance) > 0) { waiting.put(instance, revision); } else { waiting.remove(instance); }
-outdated.accept(instance);
-}
+    private void note(Claim claim, long revision) {
+        ServiceInstance instance = claim.by().instance();
+        overruled.remove(instance, claim);
+        overridden.remove(instance, claim);
+        if (isOverruled(claim) && claims.all().contains(claim)) {
+            overruled.put(instance, claim);
+        }
+        if (claims.overridden().contains(claim.node()) && claims.all().contains(claim)) {
+            overridden.put(instance, claim);
+        }
+        if (values(instance) > 0) {
+            waiting.put(instance, revision);
+        } else {
+            waiting.remove(instance);
+        }
+        outdated.accept(instance);
+    }
 
-void readBackends() {
-if (claims.isEmpty()) { return; }
-Status before = backends.last().status();
-BackendSync.Standing now = backends.read();
-if (now.status() != before) { claims.instances().keySet().forEach(outdated); }
-if (now.applied() > 0) {
-Set<ServiceInstance> applied = Maps.filterValues(waiting, revision -> revision <= now.applied()).keySet();
-applied.forEach(outdated);
-applied.clear();
-}
-}
+    void readBackends() {
+        if (claims.isEmpty()) {
+            return;
+        }
+        Status before = backends.last().status();
+        BackendSync.Standing now = backends.read();
+        if (now.status() != before) {
+            claims.instances().keySet().forEach(outdated);
+        }
+        if (now.applied() > 0) {
+            Set<ServiceInstance> applied = Maps.filterValues(waiting, revision -> revision <= now.applied())
+                    .keySet();
+            applied.forEach(outdated);
+            applied.clear();
+        }
+    }
 
-int values(ServiceInstance instance) { return claims.instances().getOrDefault(instance, 0); }
+    int values(ServiceInstance instance) {
+        return claims.instances().getOrDefault(instance, 0);
+    }
 
-Status of(ServiceInstance instance) {
-Status status = backends.last().status();
-if (waiting.containsKey(instance)) { return status.orWorse(Status.PENDING); }
-if (overridden.containsKey(instance)) { return status.orWorse(Status.OVERRIDDEN); }
-return overruled.containsKey(instance) ? status.orWorse(Status.OVERRULED) : status;
-}
+    Status of(ServiceInstance instance) {
+        Status status = backends.last().status();
+        if (waiting.containsKey(instance)) {
+            return status.orWorse(Status.PENDING);
+        }
+        if (overridden.containsKey(instance)) {
+            return status.orWorse(Status.OVERRIDDEN);
+        }
+        return overruled.containsKey(instance) ? status.orWorse(Status.OVERRULED) : status;
+    }
 }

@@ -9,26 +9,34 @@ import java.util.Set;
 
 /** Which instances write into which other instances. Not thread-safe. */
 final class Stacking {
-/** An edge leads down, and has the number of claims. */
-private final MutableValueGraph<ServiceInstance, Integer> graph = ValueGraphBuilder.directed().allowsSelfLoops(true).build();
+    /** An edge leads down, and has the number of claims. */
+    private final MutableValueGraph<ServiceInstance, Integer> graph =
+            ValueGraphBuilder.directed().allowsSelfLoops(true).build();
 
-void count(ServiceInstance upper, ServiceInstance lower, int more) {
-int claims = more + (graph.hasEdgeConnecting(upper, lower) ? graph.edgeValue(upper, lower).orElseThrow() : 0);
-if (claims > 0) {
-graph.putEdgeValue(upper, lower, claims);
-return;
-}
-graph.removeEdge(upper, lower);
-for (ServiceInstance end : List.of(upper, lower)) {
-if (graph.nodes().contains(end) && graph.degree(end) == 0) { graph.removeNode(end); }
-}
-}
+    void count(ServiceInstance upper, ServiceInstance lower, int more) {
+        int claims = more
+                + (graph.hasEdgeConnecting(upper, lower)
+                        ? graph.edgeValue(upper, lower).orElseThrow()
+                        : 0);
+        if (claims > 0) {
+            graph.putEdgeValue(upper, lower, claims);
+            return;
+        }
+        graph.removeEdge(upper, lower);
+        for (ServiceInstance end : List.of(upper, lower)) {
+            if (graph.nodes().contains(end) && graph.degree(end) == 0) {
+                graph.removeNode(end);
+            }
+        }
+    }
 
-Set<ServiceInstance> atAndBelow(ServiceInstance instance) {
-return graph.nodes().contains(instance) ? Graphs.reachableNodes(graph.asGraph(), instance) : Set.of(instance);
-}
+    Set<ServiceInstance> atAndBelow(ServiceInstance instance) {
+        return graph.nodes().contains(instance) ? Graphs.reachableNodes(graph.asGraph(), instance) : Set.of(instance);
+    }
 
-Set<ServiceInstance> atAndAbove(ServiceInstance instance) {
-return graph.nodes().contains(instance) ? Graphs.reachableNodes(Graphs.transpose(graph.asGraph()), instance) : Set.of(instance);
-}
+    Set<ServiceInstance> atAndAbove(ServiceInstance instance) {
+        return graph.nodes().contains(instance)
+                ? Graphs.reachableNodes(Graphs.transpose(graph.asGraph()), instance)
+                : Set.of(instance);
+    }
 }

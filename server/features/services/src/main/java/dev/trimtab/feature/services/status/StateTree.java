@@ -20,48 +20,60 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 
 /** The {@code service/state} of one list of instances, as an operational tree. Not thread-safe. */
 final class StateTree {
-private final LoadedModel model;
-private final DataTree tree;
+    private final LoadedModel model;
+    private final DataTree tree;
 
-/** All instances with one status share a container. */
-private final Map<Status, DataContainerChild> containers = new EnumMap<>(Status.class);
+    /** All instances with one status share a container. */
+    private final Map<Status, DataContainerChild> containers = new EnumMap<>(Status.class);
 
-private @Nullable TreeDraft draft;
+    private @Nullable TreeDraft draft;
 
-StateTree(LoadedModel model) {
-this.model = model;
-this.tree = model.newOperationalTree();
-this.draft = new TreeDraft(tree.takeSnapshot().newModification());
-}
+    StateTree(LoadedModel model) {
+        this.model = model;
+        this.tree = model.newOperationalTree();
+        this.draft = new TreeDraft(tree.takeSnapshot().newModification());
+    }
 
-private TreeDraft draft() {
-if (draft == null) { draft = new TreeDraft(tree.takeSnapshot().newModification()); }
-return draft;
-}
+    private TreeDraft draft() {
+        if (draft == null) {
+            draft = new TreeDraft(tree.takeSnapshot().newModification());
+        }
+        return draft;
+    }
 
-void put(Instance at, MapEntryNode configured, Status status) {
-if (at.schema().descendant(Path.parse("/service/state/status")).filter(leaf -> !leaf.config()).isEmpty()) {
-return; // the model has the controls without the grouping
-}
-var entry = ImmutableNodes.newMapEntryBuilder().withNodeIdentifier(configured.name());
-at.schema().keyNodes().forEach(key -> entry.withChild(configured.getChildByArg(key.id())));
-entry.withChild(containers.computeIfAbsent(status, _ -> (DataContainerChild) TreeEdits.decode(model, PathResolver.logged(model, at.path().child("service")), "{\"state\":{\"status\":\"" + status.word() + "\"}}")));
-TreeEdits.put(draft(), model, at, entry.build());
-}
+    void put(Instance at, MapEntryNode configured, Status status) {
+        if (at.schema()
+                .descendant(Path.parse("/service/state/status"))
+                .filter(leaf -> !leaf.config())
+                .isEmpty()) {
+            return; // the model has the controls without the grouping
+        }
+        var entry = ImmutableNodes.newMapEntryBuilder().withNodeIdentifier(configured.name());
+        at.schema().keyNodes().forEach(key -> entry.withChild(configured.getChildByArg(key.id())));
+        entry.withChild(containers.computeIfAbsent(status, _ -> (DataContainerChild) TreeEdits.decode(
+                model,
+                PathResolver.logged(model, at.path().child("service")),
+                "{\"state\":{\"status\":\"" + status.word() + "\"}}")));
+        TreeEdits.put(draft(), model, at, entry.build());
+    }
 
-void delete(Instance at) { TreeEdits.delete(draft(), at); }
+    void delete(Instance at) {
+        TreeEdits.delete(draft(), at);
+    }
 
-/** The tree, if it has changed since the last call. */
-Optional<DataTreeSnapshot> commit() {
-if (draft == null) { return Optional.empty(); }
-DataTreeModification modification = draft.finish();
-draft = null;
-try {
-tree.validate(modification);
-tree.commit(tree.prepare(modification));
-} catch (DataValidationFailedException e) {
-throw new IllegalStateException("the state of instances breaks model " + model.id(), e);
-}
-return Optional.of(tree.takeSnapshot());
-}
+    /** The tree, if it has changed since the last call. */
+    Optional<DataTreeSnapshot> commit() {
+        if (draft == null) {
+            return Optional.empty();
+        }
+        DataTreeModification modification = draft.finish();
+        draft = null;
+        try {
+            tree.validate(modification);
+            tree.commit(tree.prepare(modification));
+        } catch (DataValidationFailedException e) {
+            throw new IllegalStateException("the state of instances breaks model " + model.id(), e);
+        }
+        return Optional.of(tree.takeSnapshot());
+    }
 }

@@ -5,31 +5,43 @@ import java.util.Locale;
 
 /** How an instance stands, from the best to the worst. */
 public enum Status {
-NO_BACKEND("No backend holds any of its values."),
-IN_SYNC(""),
-NOT_VERIFIED("There is no evidence that a backend has its values."),
-OVERRULED("A rule with a higher priority decides one of its values."),
-OVERRIDDEN("One of its values was changed by hand."),
-PENDING("A backend has not applied its values yet."),
-DRIFTED("A backend differs from its configuration."),
-UNREACHABLE("A backend cannot be reached."),
-REFUSED("A backend refuses its configuration."),
-SUSPENDED("Its values are removed."),
-DETACHED("Its values are left to people.");
+    NO_BACKEND("No backend holds any of its values."),
+    IN_SYNC(""),
+    NOT_VERIFIED("There is no evidence that a backend has its values."),
+    OVERRULED("A rule with a higher priority decides one of its values."),
+    OVERRIDDEN("One of its values was changed by hand."),
+    PENDING("A backend has not applied its values yet."),
+    DRIFTED("A backend differs from its configuration."),
+    UNREACHABLE("A backend cannot be reached."),
+    REFUSED("A backend refuses its configuration."),
+    SUSPENDED("Its values are removed."),
+    DETACHED("Its values are left to people.");
 
-private final String message;
+    private final String message;
 
-Status(String message) { this.message = message; }
+    Status(String message) {
+        this.message = message;
+    }
 
-static Status of(String word) { return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_')); }
+    static Status of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
 
-public String word() { return Samples.word(this); }
+    public String word() {
+        return Samples.word(this);
+    }
 
-/** It names no target and no value, so every reader of the instance may see it. */
-public String message() { return message; }
+    /** It names no target and no value, so every reader of the instance may see it. */
+    public String message() {
+        return message;
+    }
 
-Status orWorse(Status other) { return compareTo(other) >= 0 ? this : other; }
+    Status orWorse(Status other) {
+        return compareTo(other) >= 0 ? this : other;
+    }
 
-/** Whether a backend with this status has finished its work on the revision that it applied. */
-boolean isSettled() { return this == IN_SYNC || this == NOT_VERIFIED || this == DRIFTED; }
+    /** Whether a backend with this status has finished its work on the revision that it applied. */
+    boolean isSettled() {
+        return this == IN_SYNC || this == NOT_VERIFIED || this == DRIFTED;
+    }
 }

@@ -30,100 +30,131 @@ import java.util.stream.Stream;
 
 /** The status of all instances of one catalog. A change costs what it touches. Not thread-safe. */
 public final class StatusTable {
-private final Targets targets;
-private final Map<Offer.Id, OfferStatus> offers = new HashMap<>();
-private final ListMultimap<TargetId, OfferStatus> byHome = ArrayListMultimap.create();
-private final Map<TargetId, OutputStatus> outputs = new HashMap<>();
-private final Map<TargetId, TargetSnapshot> snapshots = new HashMap<>();
-private final Stacking stacking = new Stacking();
-private final Set<ServiceInstance> outdated = new TreeSet<>();
+    private final Targets targets;
+    private final Map<Offer.Id, OfferStatus> offers = new HashMap<>();
+    private final ListMultimap<TargetId, OfferStatus> byHome = ArrayListMultimap.create();
+    private final Map<TargetId, OutputStatus> outputs = new HashMap<>();
+    private final Map<TargetId, TargetSnapshot> snapshots = new HashMap<>();
+    private final Stacking stacking = new Stacking();
+    private final Set<ServiceInstance> outdated = new TreeSet<>();
 
-StatusTable(Targets targets) { this.targets = targets; }
+    StatusTable(Targets targets) {
+        this.targets = targets;
+    }
 
-/** All offers come before the first target. */
-void add(Offer offer, Template template) {
-var status = new OfferStatus(offer, template);
-offers.put(offer.id(), status);
-byHome.put(offer.home().id(), status);
-}
+    /** All offers come before the first target. */
+    void add(Offer offer, Template template) {
+        var status = new OfferStatus(offer, template);
+        offers.put(offer.id(), status);
+        byHome.put(offer.home().id(), status);
+    }
 
-void add(TargetSnapshot snapshot, Claims claims, BackendSync backends) {
-outputs.put(snapshot.target(), new OutputStatus(backends, outdated::add));
-follow(snapshot, List.of(Path.ROOT), claims, claims.all());
-}
+    void add(TargetSnapshot snapshot, Claims claims, BackendSync backends) {
+        outputs.put(snapshot.target(), new OutputStatus(backends, outdated::add));
+        follow(snapshot, List.of(Path.ROOT), claims, claims.all());
+    }
 
-/** Takes the next configuration of a target. Returns false if the table has to be made anew. */
-boolean follow(TargetSnapshot next, List<Edit> edits) {
-TargetSnapshot known = snapshots.get(next.target());
-if (known == null || next.transaction() <= known.transaction()) { return true; }
-Claims claims = next.claims().ifKnown().orElse(null);
-if (claims == null || !next.model().equals(known.model())) { return false; }
-Optional<List<Claim>> changed = claims.equals(output(next.target()).claims()) ? Optional.of(List.of()) : next.claims().changed();
-changed.ifPresent(some -> follow(next, edits.stream().map(Edit::path).toList(), claims, some));
-return changed.isPresent();
-}
+    /** Takes the next configuration of a target. Returns false if the table has to be made anew. */
+    boolean follow(TargetSnapshot next, List<Edit> edits) {
+        TargetSnapshot known = snapshots.get(next.target());
+        if (known == null || next.transaction() <= known.transaction()) {
+            return true;
+        }
+        Claims claims = next.claims().ifKnown().orElse(null);
+        if (claims == null || !next.model().equals(known.model())) {
+            return false;
+        }
+        Optional<List<Claim>> changed = claims.equals(output(next.target()).claims())
+                ? Optional.of(List.of())
+                : next.claims().changed();
+        changed.ifPresent(some -> follow(next, edits.stream().map(Edit::path).toList(), claims, some));
+        return changed.isPresent();
+    }
 
-private void follow(TargetSnapshot next, List<Path> edited, Claims claims, Collection<Claim> changed) {
-snapshots.put(next.target(), next);
-OutputStatus output = output(next.target());
-for (OfferStatus offer : byHome.get(next.target())) {
-edited.forEach(path -> outdated.addAll(offer.follow(path, next)));
-for (Claim claim : changed) {
-int more = (claims.all().contains(claim) ? 1 : 0) - (output.claims().all().contains(claim) ? 1 : 0);
-offer.instanceAt(claim.node().path()).ifPresent(lower -> stacking.count(claim.by().instance(), lower, more));
-}
-}
-output.follow(claims, changed, next.revision().value());
-}
+    private void follow(TargetSnapshot next, List<Path> edited, Claims claims, Collection<Claim> changed) {
+        snapshots.put(next.target(), next);
+        OutputStatus output = output(next.target());
+        for (OfferStatus offer : byHome.get(next.target())) {
+            edited.forEach(path -> outdated.addAll(offer.follow(path, next)));
+            for (Claim claim : changed) {
+                int more = (claims.all().contains(claim) ? 1 : 0)
+                        - (output.claims().all().contains(claim) ? 1 : 0);
+                offer.instanceAt(claim.node().path())
+                        .ifPresent(lower -> stacking.count(claim.by().instance(), lower, more));
+            }
+        }
+        output.follow(claims, changed, next.revision().value());
+    }
 
-private OutputStatus output(TargetId target) { return Objects.requireNonNull(outputs.get(target)); }
+    private OutputStatus output(TargetId target) {
+        return Objects.requireNonNull(outputs.get(target));
+    }
 
-private Optional<OfferStatus> offerOf(ServiceInstance instance) { return Optional.ofNullable(offers.get(new Offer.Id(instance.service(), instance.target()))); }
+    private Optional<OfferStatus> offerOf(ServiceInstance instance) {
+        return Optional.ofNullable(offers.get(new Offer.Id(instance.service(), instance.target())));
+    }
 
-/** Reads the backends, and shows what has changed as the state of the instances. */
-void show(Instant now) {
-outputs.values().forEach(OutputStatus::readBackends);
-outdated.stream().flatMap(instance -> stacking.atAndAbove(instance).stream()).distinct().forEach(this::update);
-outdated.clear();
-offers.values().forEach(offer -> offer.show(targets, now));
-}
+    /** Reads the backends, and shows what has changed as the state of the instances. */
+    void show(Instant now) {
+        outputs.values().forEach(OutputStatus::readBackends);
+        outdated.stream()
+                .flatMap(instance -> stacking.atAndAbove(instance).stream())
+                .distinct()
+                .forEach(this::update);
+        outdated.clear();
+        offers.values().forEach(offer -> offer.show(targets, now));
+    }
 
-private void update(ServiceInstance instance) {
-Status worst = shares(instance).values().stream().map(Share::status).reduce(Status.NO_BACKEND, Status::orWorse);
-offerOf(instance).ifPresent(offer -> offer.update(instance, Objects.requireNonNull(snapshots.get(instance.target())), worst));
-}
+    private void update(ServiceInstance instance) {
+        Status worst = shares(instance).values().stream().map(Share::status).reduce(Status.NO_BACKEND, Status::orWorse);
+        offerOf(instance)
+                .ifPresent(offer ->
+                        offer.update(instance, Objects.requireNonNull(snapshots.get(instance.target())), worst));
+    }
 
-private SortedMap<TargetId, Share> shares(ServiceInstance top) {
-SortedMap<TargetId, Share> shares = new TreeMap<>();
-for (ServiceInstance instance : stacking.atAndBelow(top)) {
-for (TargetId target : offerOf(instance).map(one -> one.offer.reachable().keySet()).orElse(Set.of())) {
-OutputStatus output = output(target);
-int values = output.values(instance);
-if (values > 0) { shares.merge(target, new Share(output.of(instance), values), Share::plus); }
-}
-}
-return shares;
-}
+    private SortedMap<TargetId, Share> shares(ServiceInstance top) {
+        SortedMap<TargetId, Share> shares = new TreeMap<>();
+        for (ServiceInstance instance : stacking.atAndBelow(top)) {
+            for (TargetId target :
+                    offerOf(instance).map(one -> one.offer.reachable().keySet()).orElse(Set.of())) {
+                OutputStatus output = output(target);
+                int values = output.values(instance);
+                if (values > 0) {
+                    shares.merge(target, new Share(output.of(instance), values), Share::plus);
+                }
+            }
+        }
+        return shares;
+    }
 
-/** Takes back the state of the offers that its successor lacks. */
-void withdraw(StatusTable successor, Instant now) {
-offers.forEach((id, offer) -> { if (!successor.offers.containsKey(id)) { offer.withdraw(targets, now); } });
-}
+    /** Takes back the state of the offers that its successor lacks. */
+    void withdraw(StatusTable successor, Instant now) {
+        offers.forEach((id, offer) -> {
+            if (!successor.offers.containsKey(id)) {
+                offer.withdraw(targets, now);
+            }
+        });
+    }
 
-/** The instances of an offer in the order of their paths. */
-public Stream<ServiceInstance> instances(Offer offer) {
-OfferStatus status = offers.get(offer.id());
-return status == null ? Stream.empty() : status.byEntry.keySet().stream().map(status::instance);
-}
+    /** The instances of an offer in the order of their paths. */
+    public Stream<ServiceInstance> instances(Offer offer) {
+        OfferStatus status = offers.get(offer.id());
+        return status == null
+                ? Stream.empty()
+                : status.byEntry.keySet().stream().map(status::instance);
+    }
 
-public Optional<InstanceStatus> find(ServiceInstance instance) {
-return offerOf(instance).map(offer -> offer.byEntry.get(instance.entry())).map(status -> new InstanceStatus(instance, status, shares(instance)));
-}
+    public Optional<InstanceStatus> find(ServiceInstance instance) {
+        return offerOf(instance)
+                .map(offer -> offer.byEntry.get(instance.entry()))
+                .map(status -> new InstanceStatus(instance, status, shares(instance)));
+    }
 
-/** By the name of the service. */
-Map<String, Multiset<Status>> counts() {
-Map<String, Multiset<Status>> counts = new TreeMap<>();
-offers.forEach((id, offer) -> counts.computeIfAbsent(id.service(), _ -> EnumMultiset.create(Status.class)).addAll(offer.counts));
-return counts;
-}
+    /** By the name of the service. */
+    Map<String, Multiset<Status>> counts() {
+        Map<String, Multiset<Status>> counts = new TreeMap<>();
+        offers.forEach((id, offer) -> counts.computeIfAbsent(id.service(), _ -> EnumMultiset.create(Status.class))
+                .addAll(offer.counts));
+        return counts;
+    }
 }

@@ -31,42 +31,70 @@ import java.util.function.Predicate;
 
 /** The transaction service with services, on a store in memory, where everything is allowed. */
 final class Sandbox implements AutoCloseable {
-private static final Principal AUTHOR = new Principal("author", Set.of("administrator"), "test");
+    private static final Principal AUTHOR = new Principal("author", Set.of("administrator"), "test");
 
-private final Targets targets = new Targets(new ChangeFeed(1));
-private final TransactionService transactions;
+    private final Targets targets = new Targets(new ChangeFeed(1));
+    private final TransactionService transactions;
 
-Sandbox(Models models, Plugins plugins) {
-ConfigStore store = ConfigStore.inMemory();
-Authorizer authorizer = (_, _, _) -> PolicyDecision.EVERYTHING;
-transactions = new TransactionService(store, models, plugins, targets, authorizer, Clock.systemUTC(), TransactionSettings.DEFAULT.withCommitTimeout(Duration.ofMinutes(5)));
-transactions.claims().renderWith(new ServiceRenderer(new CatalogReader(models.system().model()), models, authorizer, store));
-}
+    Sandbox(Models models, Plugins plugins) {
+        ConfigStore store = ConfigStore.inMemory();
+        Authorizer authorizer = (_, _, _) -> PolicyDecision.EVERYTHING;
+        transactions = new TransactionService(
+                store,
+                models,
+                plugins,
+                targets,
+                authorizer,
+                Clock.systemUTC(),
+                TransactionSettings.DEFAULT.withCommitTimeout(Duration.ofMinutes(5)));
+        transactions
+                .claims()
+                .renderWith(
+                        new ServiceRenderer(new CatalogReader(models.system().model()), models, authorizer, store));
+    }
 
-/** Makes the world before a test's input, with the templates by the names of their services. */
-void start(TestCase test, Map<String, String> templates) {
-transactions.start();
-List<Operation> operations = new ArrayList<>(test.setup());
-templates.forEach((name, template) -> {
-ObjectNode definition = JsonNodeFactory.instance.objectNode().put("name", name).put("template", template).put("role", "administrator");
-test.targets().forEach(target -> definition.withArrayProperty("shared-target").add(target.value()));
-operations.add(TestCase.update(TargetId.SYSTEM, Path.parse("/system/services").child(new PathElement("service", Map.of("name", name))), definition));
-});
-commit(operations);
-}
+    /** Makes the world before a test's input, with the templates by the names of their services. */
+    void start(TestCase test, Map<String, String> templates) {
+        transactions.start();
+        List<Operation> operations = new ArrayList<>(test.setup());
+        templates.forEach((name, template) -> {
+            ObjectNode definition = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("name", name)
+                    .put("template", template)
+                    .put("role", "administrator");
+            test.targets()
+                    .forEach(target ->
+                            definition.withArrayProperty("shared-target").add(target.value()));
+            operations.add(TestCase.update(
+                    TargetId.SYSTEM,
+                    Path.parse("/system/services").child(new PathElement("service", Map.of("name", name))),
+                    definition));
+        });
+        commit(operations);
+    }
 
-/** Returns the transaction; 0 if nothing has changed. */
-long commit(List<Operation> operations) { return transactions.commit(new Command(AUTHOR, operations)).index(); }
+    /** Returns the transaction; 0 if nothing has changed. */
+    long commit(List<Operation> operations) {
+        return transactions.commit(new Command(AUTHOR, operations)).index();
+    }
 
-void undo(long transaction) { transactions.rollBack(AUTHOR, transaction, "", false); }
+    void undo(long transaction) {
+        transactions.rollBack(AUTHOR, transaction, "", false);
+    }
 
-ConfigNode config(TargetId target) { return ConfigNode.of(targets.require(target).snapshot()); }
+    ConfigNode config(TargetId target) {
+        return ConfigNode.of(targets.require(target).snapshot());
+    }
 
-/** Tests whether services claim a node, or something below it. */
-Predicate<NodeKey> claimed(TargetId target) {
-Claims claims = transactions.claims().of(targets.require(target).snapshot());
-return node -> claims.within(node).findAny().isPresent();
-}
+    /** Tests whether services claim a node, or something below it. */
+    Predicate<NodeKey> claimed(TargetId target) {
+        Claims claims = transactions.claims().of(targets.require(target).snapshot());
+        return node -> claims.within(node).findAny().isPresent();
+    }
 
-@Override public void close() { transactions.close(); }
+    @Override
+    public void close() {
+        transactions.close();
+    }
 }
