@@ -8,7 +8,6 @@ import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
@@ -58,7 +57,7 @@ final class Rendering {
         this.workspace = workspace;
         this.change = change;
         this.refusals = new Refusals(workspace.command(), authorizer);
-        this.roles = new RoleCheck(authorizer, refusals, workspace.command().undo() != Command.Undo.AUTOMATIC);
+        this.roles = new RoleCheck(authorizer, refusals, RoleCheck.appliesTo(workspace.command()));
         this.before = new Inputs(workspace::before);
         this.schedule = new Schedule(change.after(), change.templates(), before);
     }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** Decides, node by node, what the claims of services and the values of people come to in one target. */
@@ -77,7 +78,7 @@ final class Resolution {
     /** Whether a person has a share in a node that was claimed before. An adopted one loses that when its instance lets go of it. */
     private boolean isPreset(Slot slot, Claim old) {
         NodeKey key = slot.key();
-        if (detached.contains(key) && before.isOfServicesAlone(key)) {
+        if (detached.contains(key) && before.isOfServicesAlone(key) && !hand.claims(slot)) {
             transferred.add(old);
             return true;
         }
@@ -99,7 +100,7 @@ final class Resolution {
     private void meet(Slot slot, @Nullable Claim old, Claim winner) {
         NodeKey key = slot.key();
         String value = slot.valueIn(hand.after());
-        boolean isPreset = old == null ? value != null : isPreset(slot, old);
+        boolean isPreset = old == null ? value != null && !isOnlyOnTheWay(slot) : isPreset(slot, old);
         after = after.withPreset(key, isPreset).withOverridden(key, false);
         after.rival(winner).ifPresent(other -> conflicts.add(new Conflict.WithService(slot, winner, other)));
         if (isPreset && winner.by().adopts() && (old == null || !old.by().adopts())) {
@@ -111,6 +112,19 @@ final class Resolution {
         if (!slot.valueFor(winner).equals(value)) {
             settleDifference(slot, value, old, winner);
         }
+    }
+
+    /** Whether a file has an entry only for a person's own values in it. */
+    private boolean isOnlyOnTheWay(Slot slot) {
+        return slot.hasChildren()
+                && hand.claims(slot)
+                && NormalizedNodes.findNode(hand.after(), slot.at().id())
+                        .filter(node -> ((DataContainerNode) node).size()
+                                > slot.at().schema().keys().size())
+                        .isPresent()
+                && after.within(slot.key())
+                        .flatMap(claim -> Slot.of(hand.model(), claim.node()).stream())
+                        .noneMatch(below -> !below.hasChildren() && below.valueIn(hand.after()) != null);
     }
 
     /** The target does not have what the winner wants. */

@@ -3,8 +3,10 @@ package dev.trimtab.feature.services.render;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.services.catalog.Definition;
 import dev.trimtab.feature.services.template.Rule;
@@ -13,6 +15,12 @@ import java.util.Set;
 
 /** Keeps what a template reads and writes within the role of its definition. What an instance has already may stay, and may always go. */
 record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
+
+    /** A recovery from Git brings the roles in the same transaction, so the policy does not know them yet. */
+    static boolean appliesTo(Command command) {
+        boolean isRecovery = command.source() == Source.GIT && command.undo() == Command.Undo.REQUESTED;
+        return command.undo() != Command.Undo.AUTOMATIC && !isRecovery;
+    }
 
     void requireMayWrite(Definition definition, TargetId target, Claim claim) {
         if (!applies) {
