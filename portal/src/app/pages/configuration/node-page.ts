@@ -33,12 +33,12 @@ import { ModelCards } from './model-cards';
 import { PartCard } from './part-card';
 import { SubListCard } from './sub-list-card';
 import { UsedBy } from './used-by';
-import { GitNote } from './git-note';
+import { OwnerNote } from './owner-note';
 
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [ActionButtons, BeginCard, ChecklistCard, Crumbs, DialCards, FlowSide, GitNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, ChecklistCard, Crumbs, DialCards, FlowSide, OwnerNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })

@@ -24,10 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code authority [PATH]}. */
-@Command(
-        name = "authority",
-        description =
-                "Shows who owns each value: Trimtab, Git or the environment. Overrides Git's authority for a time.")
+@Command(name = "authority", description = "Shows who owns each value, and why. Overrides Git and services for a time.")
 public final class AuthorityCommand implements Callable<Integer> {
     private static final Map<String, Integer> SECONDS = Map.of("s", 1, "m", 60, "h", 3600, "d", 86_400);
 
@@ -47,7 +44,7 @@ public final class AuthorityCommand implements Callable<Integer> {
             names = "--override",
             paramLabel = "TIME",
             description =
-                    "lets what Git owns there be written for so long, such as 30m or 2h; then Git's values come back")
+                    "lets what Git or a service owns there be written for so long, such as 30m or 2h; then their values come back")
     private String override = "";
 
     @Option(
@@ -73,7 +70,7 @@ public final class AuthorityCommand implements Callable<Integer> {
         try (ApiClient api = server.connect()) {
             if (end) {
                 api.send(new ApiRequest("DELETE", url + "/overrides").query("path", path.text()));
-                output.print(Json.object(), () -> List.of("the override has ended; Git's values come back"));
+                output.print(Json.object(), () -> List.of("the override has ended; the owners' values come back"));
             } else if (!override.isEmpty()) {
                 JsonNode made = api.send(new ApiRequest("POST", url + "/overrides")
                                 .body(Json.object()
@@ -100,20 +97,26 @@ public final class AuthorityCommand implements Callable<Integer> {
     }
 
     private static List<String> lines(JsonNode authority) {
-        var table = new Table(List.of("path", "value", "owner", "file"));
+        var table = new Table(List.of("path", "value", "owner", "file", "why"));
         authority
                 .path("values")
                 .forEach(value -> table.row(List.of(
                         Plain.of(value.path("path")),
                         Plain.of(value.path("value")),
                         Plain.of(value.path("owner")) + (value.has("overriddenUntil") ? " (overridden)" : ""),
-                        Plain.safe(value.path("file").asText()))));
+                        Plain.safe(value.path("file").asText()),
+                        why(value))));
         List<String> lines = new ArrayList<>(authority.path("values").isEmpty() ? List.of("no values") : table.lines());
         if (authority.path("more").asBoolean()) {
             lines.add("there are more values; name a longer path");
         }
         authority.path("overrides").forEach(one -> lines.add(override(one)));
         return lines;
+    }
+
+    private static String why(JsonNode value) {
+        return Plain.safe(String.join("; ", value.path("owners").findValuesAsText("why")))
+                + (value.path("moreOwners").asBoolean() ? "; and more" : "");
     }
 
     private static String override(JsonNode one) {

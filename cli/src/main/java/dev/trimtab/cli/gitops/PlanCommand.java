@@ -103,7 +103,7 @@ public final class PlanCommand implements Callable<Integer> {
             plan.path("unseen").forEach(place -> lines.add(line(place)));
         }
         addPlaces(plan, "uncompared", "not compared, because you may neither see nor change them:", lines);
-        addPlaces(plan, "kept", "not in the files, and removed only with --prune:", lines);
+        addPlaces(plan, "kept", "not in the files, and removed only with --prune, unless a service shares it:", lines);
         return lines;
     }
 

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 final class GnmiService extends gNMIGrpc.gNMIImplBase {
     private final CapabilitiesCall capabilities;
     private final GetCall get;
+    private final OwnersCall owners;
     private final SetCall set;
     private final SubscribeCall.Services streams;
 
@@ -27,6 +28,7 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
         var answers = new BackendService(services.backends(), services.reads(), services.transactions());
         this.capabilities = new CapabilitiesCall(services.models());
         this.get = new GetCall(requests, services.reads(), settings.messageBytesMax(), clock);
+        this.owners = new OwnersCall(requests, services.ownership(), clock);
         this.set = new SetCall(
                 requests, services, new SetOutcomes(services.models(), answers, settings.applyTimeout()), clock);
         this.streams = new SubscribeCall.Services(
@@ -52,7 +54,11 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
 
     @Override
     public void get(GetRequest request, StreamObserver<GetResponse> response) {
-        UnaryCalls.answer(response, () -> get.answer(Caller.principal(), request));
+        UnaryCalls.answer(
+                response,
+                () -> OwnersCall.isFor(request)
+                        ? owners.answer(Caller.principal(), request)
+                        : get.answer(Caller.principal(), request));
     }
 
     @Override

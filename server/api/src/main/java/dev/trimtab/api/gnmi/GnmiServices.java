@@ -4,6 +4,7 @@ import dev.trimtab.api.instruments.Instruments;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.southbound.Backends;
@@ -14,6 +15,7 @@ import dev.trimtab.core.transaction.TransactionService;
 record GnmiServices(
         Models models,
         ReadService reads,
+        Ownership ownership,
         PastService past,
         TransactionService transactions,
         Backends backends,
@@ -24,6 +26,7 @@ record GnmiServices(
         return new GnmiServices(
                 core.models(),
                 core.reads(),
+                core.ownership(),
                 core.past(),
                 core.transactions(),
                 core.backends(),

@@ -54,7 +54,7 @@ public final class Platform {
     private final List<AlarmSource> alarmSources = new CopyOnWriteArrayList<>();
 
     private final ActionService actions;
-    private volatile Ownership ownership = Ownership.USERS;
+    private final Ownership ownership;
     private volatile UnfinishedWork unfinishedWork = UnfinishedWork.NONE;
 
     /** Starts nothing. */
@@ -64,6 +64,8 @@ public final class Platform {
         Targets targets = base.targets();
         reads = new ReadService(targets, base.authorizer(), base.audit());
         reads.refreshWith(base.backends()::refresh);
+        ownership = new Ownership(store, base.transactions().claims(), reads, base.authorizer(), base.clock());
+        base.transactions().admission().add(ownership.check());
         actions = new ActionService(
                 reads, base.authorizer(), base.transactions().admission(), base.audit(), ActionService.TIMEOUT);
         actions.actions().add(new PluginActions(base.plugins(), reads));
@@ -90,11 +92,6 @@ public final class Platform {
                         actions),
                 base.models(),
                 base.authorizer());
-    }
-
-    /** For the one feature that knows who owns values. */
-    public void provide(Ownership port) {
-        ownership = port;
     }
 
     /** For the one feature that has such work. */

@@ -29,6 +29,7 @@ import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.api.rest.node.SystemState;
 import dev.trimtab.api.rest.target.AccountingResource;
+import dev.trimtab.api.rest.target.AuthorityResource;
 import dev.trimtab.api.rest.target.DriftResource;
 import dev.trimtab.api.rest.target.ImportResource;
 import dev.trimtab.api.rest.target.TargetResource;
@@ -146,6 +147,15 @@ final class CoreRoutes {
         routes.get("/api/v1/cluster", session.guarded(AuditEvent.Action.READ, cluster::get));
         routes.get("/api/v1/audit", session.known(new AuditResource(services.audit())::list));
         routes.get("/api/v1/targets/{target}/accounting", session.known(new AccountingResource(services)::get));
+        var authority = new AuthorityResource(services.ownership());
+        routes.get("/api/v1/targets/{target}/authority", session.known(authority::get));
+        routes.add(
+                "/api/v1/targets/{target}/overrides",
+                Map.of(
+                        POST,
+                        session.administers(authority::override),
+                        DELETE,
+                        session.administers(authority::endOverride)));
         var drift = new DriftResource(services, changes, settings);
         routes.get("/api/v1/targets/{target}/drift", session.known(drift::get));
         routes.post("/api/v1/targets/{target}/drift/correct", session.administers(drift::correct));

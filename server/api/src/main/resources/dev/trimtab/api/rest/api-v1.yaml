@@ -1491,6 +1491,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/path'}
         - {name: limit, in: query, description: Most values., schema: {type: integer, minimum: 0, maximum: 10000, default: 10000}}
+        - {name: depth, in: query, description: Levels below the path; 0 for all., schema: {type: integer, minimum: 0, maximum: 1000, default: 0}}
       responses:
         <<: *read-one
         '200':
@@ -1502,7 +1503,7 @@ paths:
     post:
       operationId: overrideAuthority
       tags: [git]
-      summary: Set Git's authority aside for a time
+      summary: Allow writes to what Git or a service owns, for a time
       requestBody:
         required: true
         content:
@@ -1524,7 +1525,7 @@ paths:
       responses:
         <<: *read-one
         '204':
-          description: Git's values come back.
+          description: The values of Git and of services come back.
         '403': {$ref: '#/components/responses/Denied'}
 
   /api/v1/workflows:
@@ -3711,7 +3712,7 @@ components:
         rollouts: {type: array, items: {type: string}, description: A sentence for each rollout that was under way.}
         unrestored: {type: array, items: {$ref: '#/components/schemas/UnrestoredTarget'}}
         notInGit: {type: array, items: {type: string}, description: A sentence for each kind of thing that does not come back.}
-    Owner: {type: string, enum: [trimtab, git, environment]}
+    Owner: {type: string, enum: [trimtab, git, environment, service, loop]}
     Authority:
       type: object
       required: [rules, overrides, values, more]
@@ -3720,6 +3721,7 @@ components:
         rules: {type: array, items: {$ref: '#/components/schemas/AuthorityRule'}, description: The first that covers a node decides.}
         overrides: {type: array, items: {$ref: '#/components/schemas/AuthorityOverride'}}
         values: {type: array, items: {$ref: '#/components/schemas/OwnedValue'}}
+        hasServices: {type: boolean, description: Whether services own values anywhere in the target.}
         more: {type: boolean}
     AuthorityRepository:
       type: object
@@ -3756,6 +3758,26 @@ components:
         rule: {type: string}
         file: {type: string}
         overriddenUntil: {type: string, format: date-time}
+        owners: {type: array, items: {$ref: '#/components/schemas/OwnerShare'}, description: The one that decides comes first.}
+        moreOwners: {type: boolean, description: More than 100 claims are on the value.}
+    OwnerShare:
+      type: object
+      description: An instance or a loop that you may not read has no name and no rule.
+      required: [owner, why]
+      properties:
+        owner: {$ref: '#/components/schemas/Owner'}
+        why: {type: string, description: For people.}
+        name: {type: string, description: 'Of the repository, service or loop.'}
+        rule: {type: string}
+        file: {type: string}
+        latched: {type: boolean}
+        target: {type: string, description: That holds the instance.}
+        instance: {type: string, description: Its path.}
+        priority: {type: integer}
+        member: {type: string, description: The value of a leaf-list that the instance claims.}
+        overruled: {type: boolean}
+        adopted: {type: boolean}
+        backsOffUntil: {type: string, format: date-time}
     OverrideRequest:
       type: object
       additionalProperties: false

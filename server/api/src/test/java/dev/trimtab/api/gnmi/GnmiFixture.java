@@ -13,6 +13,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
@@ -105,6 +106,7 @@ final class GnmiFixture implements AutoCloseable {
         var services = new GnmiServices(
                 models,
                 reads,
+                new Ownership(store, transactions.claims(), reads, authorizer, clock),
                 new PastService(store, models, reads),
                 transactions,
                 southbound,

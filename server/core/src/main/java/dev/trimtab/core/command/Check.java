@@ -1,6 +1,5 @@
 package dev.trimtab.core.command;
 
-import static dev.trimtab.core.authz.Source.GIT;
 import static dev.trimtab.core.authz.Source.PENDING_UNDO;
 import static dev.trimtab.core.authz.Source.REFUSAL_UNDO;
 import static dev.trimtab.core.authz.Source.SERVICE;
@@ -32,8 +31,8 @@ public enum Check {
     GUARD_RAILS(PENDING_UNDO, UPGRADE),
     /** No commit that waits for confirmation locks the target. */
     LOCK(PENDING_UNDO, UPGRADE),
-    /** Git does not own the values; or it diverts to a branch. */
-    OWNERSHIP(PENDING_UNDO, UPGRADE, STOP, GIT, SERVICE),
+    /** Neither a service nor Git owns the values; or it diverts to a branch. Git may change its own. */
+    OWNERSHIP(PENDING_UNDO, UPGRADE, STOP, SERVICE),
     /** No rule wants a second person; or it diverts to reviewers. */
     APPROVAL(PENDING_UNDO, UPGRADE, STOP, REFUSAL_UNDO, SERVICE),
     /** Refuses nothing. It adds records that have to be committed with the change. */

@@ -1,4 +1,4 @@
-/** The port that says who decides a value. */
+/** Who owns a value, and who may therefore change it. Features add sources of owners; services' claims are known here. */
 @NullMarked
 package dev.trimtab.core.ownership;
 

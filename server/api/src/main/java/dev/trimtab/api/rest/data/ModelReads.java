@@ -16,9 +16,11 @@ import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.list.Fields;
+import dev.trimtab.core.ownership.Owner;
 import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** GET and HEAD of the resources of models. */
 public final class ModelReads {
@@ -77,9 +80,7 @@ public final class ModelReads {
         ctx.header("Vary", "Accept, Accept-Encoding, Authorization, Cookie, Origin")
                 .header("Cache-Control", "private, no-cache");
         if (request.instance().schema().config()) {
-            List<String> owners = ownership.owners(
-                    visible.view().snapshot().target(), request.instance().path());
-            ctx.header("Trimtab-Authority", String.join(", ", owners));
+            nameOwners(ctx, request.visible(), request.instance().path());
         }
         boolean isKnown = false;
         if (!Configurations.isDraft(query)) {
@@ -177,5 +178,18 @@ public final class ModelReads {
                         || !request.visible()
                                 .find(above, options.content(), false)
                                 .isEmpty());
+    }
+
+    /** While the model of a service is being loaded, the owners are not known. The values are. */
+    private void nameOwners(Context ctx, VisibleTarget target, Path node) {
+        try {
+            ctx.header(
+                    "Trimtab-Authority",
+                    ownership.owners(target, node).stream().map(Owner::text).collect(Collectors.joining(", ")));
+        } catch (FailureException e) {
+            if (!(e.failure() instanceof Failure.Unavailable)) {
+                throw e;
+            }
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops;
 
-import static io.javalin.http.HandlerType.DELETE;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.POST;
 
@@ -15,12 +14,10 @@ import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.feature.gitops.authority.Authorities;
-import dev.trimtab.feature.gitops.authority.Overrides;
 import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.files.SealingKeys;
 import dev.trimtab.feature.gitops.repository.RolloutProgress;
 import dev.trimtab.feature.gitops.repository.Services;
-import dev.trimtab.feature.gitops.rest.AuthorityResource;
 import dev.trimtab.feature.gitops.rest.PlanResource;
 import dev.trimtab.feature.gitops.rest.RecoveryResource;
 import dev.trimtab.feature.gitops.rest.RepositoryResource;
@@ -41,8 +38,7 @@ public final class GitOpsFeature implements Feature {
      */
     public GitOpsFeature(Platform platform, UnrestoredTargets unrestored, Path clones) {
         this.platform = platform;
-        authorities = new Authorities(
-                platform.targets(), platform.models(), new Overrides(platform.store(), platform.clock()));
+        authorities = new Authorities(platform.targets(), platform.models(), platform.ownership());
         var services = new Services(
                 platform.store(),
                 platform.targets(),
@@ -58,7 +54,7 @@ public final class GitOpsFeature implements Feature {
                 platform.clock());
         gitOps =
                 new GitOps(services, platform.reads(), platform.models(), platform.authorizer(), platform.supervisor());
-        platform.provide(gitOps);
+        platform.ownership().add(gitOps.owners());
     }
 
     @Override
@@ -99,15 +95,6 @@ public final class GitOpsFeature implements Feature {
         var recovery = new RecoveryResource(gitOps, platform.identities().people());
         routes.post("/api/v1/recovery", session.administers(recovery::recover));
         routes.post("/api/v1/targets/{target}/release", session.administers(recovery::release));
-        var authority = new AuthorityResource(gitOps, platform.reads());
-        routes.get("/api/v1/targets/{target}/authority", session.known(authority::get));
-        routes.add(
-                "/api/v1/targets/{target}/overrides",
-                Map.of(
-                        POST,
-                        session.administers(authority::override),
-                        DELETE,
-                        session.administers(authority::endOverride)));
     }
 
     @Override

@@ -119,6 +119,9 @@ final class GuardRails implements AdmissionCheck {
         List<LeafChange> all = new ArrayList<>();
         List<RecordChange> records = new ArrayList<>();
         write.parts().forEach((target, part) -> {
+            if (part.change().isOnlyOfServices()) {
+                return;
+            }
             List<LeafChange> changes = owned(loop, part);
             all.addAll(changes);
             check(loop, target, changes, write).ifPresent(records::add);
@@ -134,7 +137,7 @@ final class GuardRails implements AdmissionCheck {
             throw loop.refusal("not-owned", "", "it has no rules for target " + target);
         }
         List<LeafChange> changes = new ArrayList<>();
-        for (Edit edit : part.edits()) {
+        for (Edit edit : part.requestedEdits()) {
             boolean isNear =
                     loop.rules().stream().anyMatch(rule -> rule.leaves().overlaps(edit.path()));
             // An edit may hold more than the loop can read, so only its place is named.

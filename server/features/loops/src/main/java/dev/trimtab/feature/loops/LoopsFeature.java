@@ -24,6 +24,7 @@ public final class LoopsFeature implements Feature {
                 platform.changeSets(),
                 platform.changeRequests(),
                 platform.clock());
+        platform.ownership().add(new LoopOwners(loops));
         platform.workflows().refuseLoops(loops::isLoop);
     }
 

@@ -2,17 +2,35 @@ package dev.trimtab.feature.services;
 
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.controller.Controller;
 import dev.trimtab.feature.services.catalog.CatalogReader;
+import dev.trimtab.feature.services.override.PoolLeaves;
+import dev.trimtab.feature.services.override.Restorer;
 import dev.trimtab.feature.services.render.ServiceRenderer;
+import java.util.List;
 
 /** Renders service instances into their targets. */
 public final class ServicesFeature implements Feature {
     private final CatalogReader catalogs;
+    private final Restorer restorer;
 
     public ServicesFeature(Platform platform) {
         catalogs = new CatalogReader(platform.models().system().model());
         platform.transactions()
                 .claims()
                 .renderWith(new ServiceRenderer(catalogs, platform.models(), platform.authorizer(), platform.store()));
+        platform.ownership().add(new PoolLeaves(catalogs, platform.targets(), platform.models()));
+        restorer = new Restorer(platform, catalogs);
+    }
+
+    @Override
+    public List<Controller> controllers() {
+        return List.of(restorer.controller());
+    }
+
+    @Override
+    public List<AlarmSource> alarms() {
+        return List.of(restorer);
     }
 }

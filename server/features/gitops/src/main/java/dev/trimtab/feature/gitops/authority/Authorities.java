@@ -1,7 +1,14 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.core.ownership.Overrides;
+import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.model.TargetId;
 import org.jspecify.annotations.Nullable;
@@ -12,12 +19,12 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public final class Authorities {
     private final Targets targets;
     private final Repositories.Reader reader;
-    private final Overrides overrides;
+    private final Ownership ownership;
 
-    public Authorities(Targets targets, Models models, Overrides overrides) {
+    public Authorities(Targets targets, Models models, Ownership ownership) {
         this.targets = targets;
         this.reader = new Repositories.Reader(models.system().model());
-        this.overrides = overrides;
+        this.ownership = ownership;
     }
 
     public Repositories repositories() {
@@ -32,10 +39,28 @@ public final class Authorities {
     }
 
     public Overrides overrides() {
-        return overrides;
+        return ownership.overrides();
+    }
+
+    public Ownership ownership() {
+        return ownership;
+    }
+
+    /** What people have set in a configuration, as files. */
+    public LiveFiles files(VisibleTarget target) {
+        return new LiveFiles(target, ownership.claims(target.view().snapshot()));
+    }
+
+    /** The same with nothing hidden. */
+    public LiveFiles files(TargetSnapshot snapshot) {
+        return files(new VisibleTarget(TargetView.of(snapshot), Visibility.ALL));
+    }
+
+    public AllocatedLeaves allocated(TargetId target) {
+        return new AllocatedLeaves(ownership.allocated(target));
     }
 
     public Authority of(TargetId target) {
-        return new Authority(target, repositories(), overrides.active());
+        return new Authority(target, repositories(), overrides().active());
     }
 }

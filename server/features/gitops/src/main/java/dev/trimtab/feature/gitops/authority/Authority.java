@@ -2,9 +2,10 @@ package dev.trimtab.feature.gitops.authority;
 
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.ownership.Overrides;
+import dev.trimtab.core.ownership.Owner;
+import dev.trimtab.core.ownership.Place;
 import dev.trimtab.feature.gitops.settings.LatchPolicy;
-import dev.trimtab.feature.gitops.settings.Owner;
-import dev.trimtab.feature.gitops.settings.Place;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;

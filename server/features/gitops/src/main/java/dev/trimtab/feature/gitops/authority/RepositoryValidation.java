@@ -5,7 +5,7 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Check;
-import dev.trimtab.feature.gitops.settings.Place;
+import dev.trimtab.core.ownership.Place;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.model.TargetId;
 

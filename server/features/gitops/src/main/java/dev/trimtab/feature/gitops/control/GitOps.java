@@ -12,16 +12,13 @@ import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.history.VisibleChanges;
-import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.core.ownership.OwnerSource;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.feature.gitops.authority.Authorities;
-import dev.trimtab.feature.gitops.authority.Authority;
-import dev.trimtab.feature.gitops.authority.AuthorityCheck;
-import dev.trimtab.feature.gitops.authority.Overrides;
+import dev.trimtab.feature.gitops.authority.GitOwners;
+import dev.trimtab.feature.gitops.authority.GitProtection;
 import dev.trimtab.feature.gitops.authority.RepositoryValidation;
 import dev.trimtab.feature.gitops.authority.StopRecords;
 import dev.trimtab.feature.gitops.latch.Observer;
@@ -30,11 +27,8 @@ import dev.trimtab.feature.gitops.plan.Planner;
 import dev.trimtab.feature.gitops.repository.Recovery;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
 import dev.trimtab.feature.gitops.repository.Services;
-import dev.trimtab.feature.gitops.settings.Owner;
-import dev.trimtab.feature.gitops.settings.Place;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -53,7 +47,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a controller for each repository in {@code /system/git}, and decides who may steer them. Thread-safe. */
-public final class GitOps implements Ownership, AutoCloseable {
+public final class GitOps implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(250);
     private static final Duration SYNC_WAIT = Duration.ofSeconds(50);
 
@@ -82,16 +76,18 @@ public final class GitOps implements Ownership, AutoCloseable {
                 services.keys());
     }
 
-    /** With them, no edge can change what Git owns. */
     public List<AdmissionCheck> checks() {
-        Authorities authorities = services.authorities();
-        return List.of(
-                new RepositoryValidation(authorities),
-                new AuthorityCheck(
-                        authorities,
+        return List.of(new RepositoryValidation(services.authorities()), new StopRecords(services.authorities()));
+    }
+
+    /** With it, no edge can change what Git owns. */
+    public OwnerSource owners() {
+        return new GitOwners(
+                services.authorities(),
+                new GitProtection(
+                        services.authorities(),
                         authorizer,
-                        (repository, command) -> controller(repository.name()).pushBranch(command)),
-                new StopRecords(authorities));
+                        (repository, command) -> controller(repository.name()).pushBranch(command)));
     }
 
     /** Starts and stops the controllers of the repositories; none runs before it is asked for. */
@@ -133,25 +129,11 @@ public final class GitOps implements Ownership, AutoCloseable {
     }
 
     public Exporter exporter() {
-        return new Exporter(reads, services.keys());
+        return new Exporter(reads, services.authorities(), services.keys());
     }
 
     public Planner planner() {
         return planner;
-    }
-
-    public Authority authority(TargetId target) {
-        return services.authorities().of(target);
-    }
-
-    @Override
-    public List<String> owners(TargetId target, Path path) {
-        return authority(target).owners(path).stream().map(Owner::text).toList();
-    }
-
-    @Override
-    public boolean isOfEnvironment(TargetId target, Path leaf) {
-        return authority(target).at(leaf).owner() == Owner.ENVIRONMENT;
     }
 
     /** The controllers of the repositories whose entries somebody may read, by name. */
@@ -225,29 +207,6 @@ public final class GitOps implements Ownership, AutoCloseable {
         }
     }
 
-    public Overrides.Entry override(Principal principal, TargetId target, Path path, String reason, Duration duration) {
-        Place place = overridden(principal, target, path);
-        if (!authority(target).owners(place.path()).contains(Owner.GIT)) {
-            throw new Failure.FailedPrecondition("Git owns nothing at " + path + " of target " + target).asException();
-        }
-        return services.authorities().overrides().begin(target, place, principal.subject(), reason, duration);
-    }
-
-    public void endOverride(Principal principal, TargetId target, Path path) {
-        services.authorities().overrides().end(target, overridden(principal, target, path));
-    }
-
-    private Place overridden(Principal principal, TargetId target, Path path) {
-        VisibleTarget visible = reads.read(principal, Action.READ, target);
-        requireAdministrator(principal, "override Git's authority");
-        if (path.hasWildcard() || visible.model().root().descendant(path).isEmpty()) {
-            throw new Failure.UnknownNode(
-                            path, "the model has no node " + path + "; leave out the keys to name all entries")
-                    .asException();
-        }
-        return new Place(visible.view().snapshot().canonical(path));
-    }
-
     public String publicKey() {
         return services.keys().current().publicKey();
     }
@@ -306,17 +265,13 @@ public final class GitOps implements Ownership, AutoCloseable {
             throw new Failure.FailedPrecondition("target " + target + " does not wait for a release").asException();
         }
         services.unrestored().release(target);
-        authority(target).repository().ifPresent(repository -> {
+        services.authorities().of(target).repository().ifPresent(repository -> {
             var _ = controller(repository.name()).sync(false);
         });
     }
 
-    /** Whoever may change who owns what. */
     private void requireAdministrator(Principal principal, String what) {
-        if (!authorizer.decide(principal, Action.ADMIN, TargetId.SYSTEM).isEverything()
-                || !authorizer.decide(principal, Action.WRITE, TargetId.SYSTEM).allows(Repositories.PATH)) {
-            throw new Failure.Denied(principal.subject() + " may not " + what).asException();
-        }
+        services.authorities().ownership().requireAdministrator(principal, what);
     }
 
     @Override

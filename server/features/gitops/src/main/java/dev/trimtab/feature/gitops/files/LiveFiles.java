@@ -1,6 +1,9 @@
 package dev.trimtab.feature.gitops.files;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
@@ -26,8 +29,12 @@ import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** What the files of a target would hold for its configuration in the server, as far as it is visible. Secrets are not sealed. */
-public record LiveFiles(VisibleTarget visible) {
+/**
+ * What the files of a target would hold for its configuration in the server, as far as it is visible. Secrets are not sealed.
+ *
+ * @param claims what only they own is left out
+ */
+public record LiveFiles(VisibleTarget visible, Claims claims) {
     private static final JsonWriter.Options STORED =
             new JsonWriter.Options(false, false, Content.CONFIG, 0).withAnnotations();
 
@@ -35,9 +42,9 @@ public record LiveFiles(VisibleTarget visible) {
         visible = visible.withWriteOnly();
     }
 
-    /** All of a configuration, for the server itself. */
+    /** All of a configuration with the output of services, for the server itself. */
     public static LiveFiles of(TargetSnapshot snapshot) {
-        return new LiveFiles(new VisibleTarget(TargetView.of(snapshot), Visibility.ALL));
+        return new LiveFiles(new VisibleTarget(TargetView.of(snapshot), Visibility.ALL), Claims.NONE);
     }
 
     /** Charges the request for the files of these targets, which it is about to make. */
@@ -69,13 +76,29 @@ public record LiveFiles(VisibleTarget visible) {
                     instanceof MapNode entries) {
                 for (MapEntryNode entry : entries.body()) {
                     Path path = list.path().parent().child(PathExpansion.element(list, entry.name()));
-                    if (visible.visibility().visible(path)) {
+                    if (visible.visibility().visible(path) && isOfPeople(path, entry)) {
                         files.put(Layout.file(root(), path), path);
                     }
                 }
             }
         });
         return files;
+    }
+
+    private boolean isOfPeople(Path path, MapEntryNode entry) {
+        return !isOfServicesAlone(path)
+                || new WithoutServices(claims)
+                        .of(PathResolver.logged(visible.model(), path), entry)
+                        .isPresent();
+    }
+
+    /** Whether services own a leaf, an entry or a presence container, perhaps together with people. */
+    public boolean isClaimed(Path node) {
+        return !claims.isEmpty() && claims.winner(NodeKey.of(node)) != null;
+    }
+
+    public boolean isOfServicesAlone(Path node) {
+        return !claims.isEmpty() && claims.isOfServicesAlone(NodeKey.of(node));
     }
 
     /** Whether nothing is configured. */
@@ -120,7 +143,11 @@ public record LiveFiles(VisibleTarget visible) {
         } catch (FailureException _) {
             return null; // a key that is no value of its type
         }
-        NormalizedNode node = visible.view().snapshot().read(at.id()).orElse(null);
+        NormalizedNode node = visible.view()
+                .snapshot()
+                .read(at.id())
+                .flatMap(all -> new WithoutServices(claims).of(at, all))
+                .orElse(null);
         if (node == null || (!top.isRoot() && !visible.visibility().visible(top))) {
             return top.isRoot() ? Values.object() : null;
         }

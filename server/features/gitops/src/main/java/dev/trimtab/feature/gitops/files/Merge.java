@@ -41,9 +41,16 @@ public final class Merge {
             @Nullable JsonNode theirs) {}
 
     private final Function<Place, Choice> rule;
+    private final Function<Place, @Nullable JsonNode> taken;
 
     public Merge(Function<Place, Choice> rule) {
+        this(rule, Place::theirs);
+    }
+
+    /** @param taken the value of a leaf for which the rule chooses theirs */
+    Merge(Function<Place, Choice> rule, Function<Place, @Nullable JsonNode> taken) {
         this.rule = rule;
+        this.taken = taken;
     }
 
     static boolean isMask(@Nullable JsonNode value) {
@@ -80,9 +87,8 @@ public final class Merge {
 
     private @Nullable JsonNode leaf(
             Path path, @Nullable JsonNode ours, @Nullable JsonNode base, @Nullable JsonNode theirs) {
-        return !Values.same(ours, theirs) && rule.apply(new Place(path, true, ours, base, theirs)) == Choice.THEIRS
-                ? theirs
-                : ours;
+        var place = new Place(path, true, ours, base, theirs);
+        return !Values.same(ours, theirs) && rule.apply(place) == Choice.THEIRS ? taken.apply(place) : ours;
     }
 
     private ObjectNode members(

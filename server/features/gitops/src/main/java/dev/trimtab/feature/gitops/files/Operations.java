@@ -29,6 +29,7 @@ public final class Operations {
     private static final int SINGLE_ENTRIES_MAX = 100;
 
     private final LiveFiles live;
+    private final boolean keepsClaimed;
     private final TargetId target;
     private final SchemaNode root;
     private final List<Operation> deletes = new ArrayList<>();
@@ -37,14 +38,15 @@ public final class Operations {
     /** The nodes that are written as a whole, with values that come from the configuration. */
     private final List<Path> rewritten = new ArrayList<>();
 
-    private Operations(LiveFiles live) {
+    private Operations(LiveFiles live, boolean keepsClaimed) {
+        this.keepsClaimed = keepsClaimed;
         this.live = live;
         target = live.target();
         root = live.root();
     }
 
     /**
-     * Compares files with a configuration.
+     * Compares the files of a followed commit with a configuration. The operations have no value of a service: Git would get a share in it.
      *
      * @param base the files as they were before; null if that is not known
      * @param isWhole whether all files are compared, or only those that differ from {@code base}
@@ -53,13 +55,21 @@ public final class Operations {
      */
     public static Operations of(
             LiveFiles live, @Nullable TargetFiles base, TargetFiles files, boolean isWhole, Merge merge) {
+        return new Operations(live, false).compare(base, files, isWhole, merge);
+    }
+
+    /** Compares all files for a client. Its operations keep the values of services, which it may not delete and gets no share in. */
+    public static Operations ofClient(LiveFiles live, TargetFiles files, Merge merge) {
+        return new Operations(live, !live.claims().isEmpty()).compare(null, files, true, merge);
+    }
+
+    private Operations compare(@Nullable TargetFiles base, TargetFiles files, boolean isWhole, Merge merge) {
         files.requireComplete();
         Map<String, Path> tops = isWhole || base == null ? live.files() : Map.of();
         Set<String> differing = base == null ? files.names() : files.differingFrom(base);
         Set<String> names = new TreeSet<>(isWhole ? files.names() : differing);
         names.addAll(tops.keySet());
         names.add(Layout.REST); // it has the containers that other files imply
-        var operations = new Operations(live);
         List<FileException.Fault> faults = new ArrayList<>();
         for (String name : names) {
             try {
@@ -77,7 +87,7 @@ public final class Operations {
                 if (top != null) {
                     SchemaNode schema = live.root().descendant(top).orElseThrow();
                     JsonNode ours = live.read(top);
-                    operations.node(schema, top, ours, merge.of(schema, top, ours, content(old), content(file)));
+                    file(schema, top, ours, merge.of(schema, top, ours, content(old), content(file)));
                 }
             } catch (FileException e) {
                 faults.addAll(faults.size() < FAULTS_MAX ? e.faults() : List.of());
@@ -86,7 +96,17 @@ public final class Operations {
         if (!faults.isEmpty()) {
             throw new FileException(faults);
         }
-        return operations;
+        return this;
+    }
+
+    private void file(SchemaNode schema, Path top, @Nullable JsonNode before, @Nullable JsonNode after) {
+        if (keepsClaimed && !Values.same(before, after)) {
+            var claimed = new ClaimedValues(live);
+            JsonNode present = claimed.present(top);
+            node(schema, top, present, claimed.addTo(schema, top, present, after));
+        } else {
+            node(schema, top, before, after);
+        }
     }
 
     private static @Nullable JsonNode content(@Nullable ParsedFile file) {
@@ -134,7 +154,9 @@ public final class Operations {
         boolean isList =
                 schema.kind() == Kind.LIST && path.elements().getLast().keys().isEmpty();
         boolean isEntry = schema.kind() == Kind.LIST && !isList;
-        if (isEntry && before == null && after != null) {
+        if (isOnlyOnTheWay(schema, path, after)) {
+            members(schema, path, before, after);
+        } else if (isEntry && before == null && after != null) {
             created.computeIfAbsent(path.parent().child(Values.name(schema)), _ -> new LinkedHashMap<>())
                     .put(path, after);
         } else if (path.hasWildcard()) {
@@ -151,6 +173,14 @@ public final class Operations {
         } else {
             writes.add(new Operation.Replace(target, path, Values.value(after)));
         }
+    }
+
+    /** Whether a file has an entry of a service only for the values in it. The entry itself is then neither created nor deleted. */
+    private boolean isOnlyOnTheWay(SchemaNode schema, Path path, @Nullable JsonNode after) {
+        return !Values.isLeaf(schema)
+                && live.isOfServicesAlone(path)
+                && !path.hasWildcard()
+                && (after == null || after.size() > schema.keys().size());
     }
 
     private void list(SchemaNode schema, Path path, @Nullable JsonNode before, @Nullable JsonNode after) {

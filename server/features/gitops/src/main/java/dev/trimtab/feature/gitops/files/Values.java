@@ -118,11 +118,16 @@ public final class Values {
     static Path entry(SchemaNode schema, Path list, JsonNode entry) {
         Map<String, String> keys = new HashMap<>();
         for (SchemaNode key : schema.keyNodes()) {
-            String text = entry.path(name(key)).asText();
-            LeafType type = key.type();
-            keys.put(key.name(), type.takes(text) ? type.canonical(type.normalize(type.parse(text))) : text);
+            keys.put(key.name(), canonical(key, entry.path(name(key))));
         }
         return list.parent().child(new PathElement(name(schema), keys));
+    }
+
+    /** A leaf's value as paths have it; as it is if it does not fit the type. */
+    static String canonical(SchemaNode leaf, JsonNode value) {
+        String text = value.asText();
+        LeafType type = leaf.type();
+        return type.takes(text) ? type.canonical(type.normalize(type.parse(text))) : text;
     }
 
     /** The entries of a list by their paths, in its order. */

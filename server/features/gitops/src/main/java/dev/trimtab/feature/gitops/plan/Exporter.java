@@ -7,6 +7,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.feature.gitops.authority.Authorities;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.FileText;
 import dev.trimtab.feature.gitops.files.LiveFiles;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Writes configurations as files. The same state gives the same bytes. Thread-safe. */
-public record Exporter(ReadService reads, SealingKeys keys) {
+public record Exporter(ReadService reads, Authorities authorities, SealingKeys keys) {
     /**
      * What an export gives.
      *
@@ -72,7 +73,7 @@ public record Exporter(ReadService reads, SealingKeys keys) {
                 new ArrayList<>(),
                 new ArrayList<>());
         for (VisibleTarget target : targets) {
-            var live = new LiveFiles(target);
+            LiveFiles live = authorities.files(target);
             add(live, before.getOrDefault(live.target(), TargetFolder.missing(live.target(), earlier)), export);
         }
         return export;

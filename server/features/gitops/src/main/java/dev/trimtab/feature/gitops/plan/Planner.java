@@ -22,6 +22,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.feature.gitops.authority.AllocatedLeaves;
 import dev.trimtab.feature.gitops.authority.Authorities;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -131,7 +132,7 @@ public record Planner(
 
     private void add(Principal principal, VisibleTarget target, TargetFolder folder, boolean prunes, Plan plan) {
         LiveFiles.reserveMemory(List.of(target));
-        var live = new LiveFiles(target);
+        LiveFiles live = authorities.files(target);
         var files = new TargetFiles(live.target(), live.root(), folder, keys);
         if (!folder.hasFiles()) {
             files.requireComplete();
@@ -139,22 +140,25 @@ public record Planner(
         }
         Authority authority = authorities.of(live.target());
         PolicyDecision writer = visible.authorizer().decide(principal, Action.WRITE, live.target());
+        AllocatedLeaves allocated = authorities.allocated(live.target());
         var merge = new Merge(place -> {
+            if (place.theirs() == null && (allocated.has(place.path()) || live.isOfServicesAlone(place.path()))) {
+                return Merge.Choice.DESCEND;
+            }
             if (place.theirs() != null && isUnknown(live, place) && !writer.allows(place.path())) {
                 plan.notes().uncompared().add(new Place(live.target(), place.path()));
                 return Merge.Choice.OURS;
             }
-            if (place.theirs() == null && !prunes) {
+            if (place.theirs() == null && (!prunes || live.isClaimed(place.path()))) {
                 plan.notes().kept().add(new Place(live.target(), place.path()));
-                return Merge.Choice.OURS;
+                return prunes ? Merge.Choice.DESCEND : Merge.Choice.OURS;
             }
             if (place.ours() != null && place.theirs() != null && live.isSecret(place.path())) {
                 plan.notes().secrets().add(new Place(live.target(), place.path()));
             }
             return isInsideItsStep(authority, live.target(), place) ? Merge.Choice.OURS : Merge.Choice.THEIRS;
         });
-        List<Operation> operations =
-                Operations.of(live, null, files, true, merge).all();
+        List<Operation> operations = Operations.ofClient(live, files, merge).all();
         operations.stream()
                 .map(Operation::path)
                 .distinct()

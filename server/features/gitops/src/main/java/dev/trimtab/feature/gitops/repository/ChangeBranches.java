@@ -46,6 +46,10 @@ final class ChangeBranches {
                 .forEach(operation -> services.targets()
                         .find(operation.target())
                         .ifPresent(view -> present.put(operation.target(), view.snapshot())));
+        Set<TargetId> named = Set.copyOf(present.keySet());
+        services.targets()
+                .all()
+                .forEach(view -> present.putIfAbsent(view.snapshot().target(), view.snapshot()));
         Preview preview = services.transactions().preview(command);
         if (!preview.refused().isEmpty() || !preview.broken().isEmpty()) {
             throw new BackendRefusedException("the configuration has changed meanwhile");
@@ -57,7 +61,7 @@ final class ChangeBranches {
         Map<String, String> branches = remote.branches(PREFIX);
         requireRoom(branches, head, branch, ofAuthor, author);
         var checkout = new Checkout(remote, services.keys(), head);
-        boolean changes = edit(checkout, present, preview);
+        boolean changes = edit(checkout, present, named, preview);
         var note = new Remote.Note(author, services.clock().instant(), comment(command, preview) + "\n");
         boolean isCommitted = checkout.commit(note);
         if (changes && !isCommitted) {
@@ -110,7 +114,8 @@ final class ChangeBranches {
     }
 
     /** False if the configuration would stay as it is. */
-    private static boolean edit(Checkout checkout, Map<TargetId, TargetSnapshot> present, Preview preview) {
+    private boolean edit(
+            Checkout checkout, Map<TargetId, TargetSnapshot> present, Set<TargetId> named, Preview preview) {
         var merge =
                 new Merge(place -> Values.same(place.base(), place.theirs()) ? Merge.Choice.OURS : Merge.Choice.THEIRS);
         Set<Path> changed = new HashSet<>();
@@ -120,11 +125,15 @@ final class ChangeBranches {
                 changed.add(Path.ROOT);
                 return;
             }
-            var live = LiveFiles.of(after.get());
-            LiveFiles before = Optional.ofNullable(present.get(target))
-                    .filter(one -> one.model().equals(after.get().model()))
-                    .filter(_ -> checkout.hasFiles(target)) // or its merge would delete all that it does not change
-                    .map(LiveFiles::of)
+            Optional<TargetSnapshot> earlier = Optional.ofNullable(present.get(target))
+                    .filter(one -> one.model().equals(after.get().model()));
+            if (earlier.isPresent() && !named.contains(target) && !services.isIn(repository, target)) {
+                return; // only services write there
+            }
+            LiveFiles live = services.authorities().files(after.get());
+            LiveFiles before = earlier.filter(
+                            _ -> checkout.hasFiles(target)) // or its merge would delete all that it does not change
+                    .map(services.authorities()::files)
                     .orElse(null);
             Set<Path> tops = new HashSet<>(live.files().values());
             if (before != null) {

@@ -19,6 +19,10 @@ final class ChangedFiles {
     private final Set<TargetId> whole = new TreeSet<>();
 
     void add(TargetId target, TargetChange change, SchemaNode root) {
+        if (change.requested().isPresent()) {
+            add(target); // adopting and detaching change files without an edit
+            return;
+        }
         for (Edit edit : change.edits()) {
             Path path = Annotations.governed(edit.path());
             Path top = Layout.top(root, path);

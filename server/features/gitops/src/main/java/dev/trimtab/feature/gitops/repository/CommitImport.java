@@ -4,9 +4,12 @@ import com.google.common.collect.Sets;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
@@ -159,6 +162,14 @@ final class CommitImport {
                 case Failure.Malformed tooMany -> leftOut.add(largest(plan), tooMany.message());
                 case Failure.NoRoom full ->
                     writers(plan, List.of(full.target())).forEach(target -> leftOut.add(target, full.message()));
+                case Failure.FailedPrecondition(String why, var places)
+                when e instanceof BlockedException blocked && blocked.check() == Check.OWNERSHIP ->
+                    planner.refused(
+                            plan,
+                            List.of(new Mistake(
+                                    0,
+                                    places.getFirst().target(),
+                                    new Failure.Malformed(places.getFirst().path(), why))));
                 default -> throw e;
             }
         }

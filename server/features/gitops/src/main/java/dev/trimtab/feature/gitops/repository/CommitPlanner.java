@@ -6,12 +6,14 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.ownership.Overrides;
+import dev.trimtab.core.ownership.Owner;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.feature.gitops.authority.AllocatedLeaves;
 import dev.trimtab.feature.gitops.authority.Authority;
-import dev.trimtab.feature.gitops.authority.Overrides;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.LiveFiles;
@@ -21,7 +23,6 @@ import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.feature.gitops.plan.Plan;
 import dev.trimtab.feature.gitops.plan.Planner;
-import dev.trimtab.feature.gitops.settings.Owner;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
@@ -171,7 +172,7 @@ final class CommitPlanner {
             leftOut.add(target, "there is no such target");
             return;
         }
-        var live = LiveFiles.of(snapshot.get());
+        LiveFiles live = services.authorities().files(snapshot.get());
         String baseCommit = baseOf(target);
         TargetFiles files = checkout.files(target, live.root());
         List<FileException.Fault> unread = files.unread();
@@ -204,7 +205,11 @@ final class CommitPlanner {
             Authority authority = services.authorities().of(target);
             boolean aligns = isWhole || base == null || before.behind.containsKey(target.value()) || migrates(target);
             List<Path> deletedSecrets = new ArrayList<>();
+            AllocatedLeaves allocated = services.authorities().allocated(target);
             var merge = new Merge(place -> {
+                if (place.theirs() == null && allocated.has(place.path())) {
+                    return Merge.Choice.OURS;
+                }
                 Merge.Choice choice = choice(live, authority, place, base == null, aligns);
                 if (choice == Merge.Choice.THEIRS && place.theirs() == null && live.isSecret(place.path())) {
                     deletedSecrets.add(place.path());

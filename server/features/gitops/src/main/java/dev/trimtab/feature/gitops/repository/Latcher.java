@@ -18,6 +18,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.Layout;
+import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.ParsedFile;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.files.Values;
@@ -153,11 +154,13 @@ final class Latcher {
         TargetId target = view.snapshot().target();
         Authority authority = services.authorities().of(target);
         TargetFiles files = checkout.files(target, view.model().root());
+        LiveFiles live = services.authorities().files(view.snapshot());
         Map<String, Optional<ParsedFile>> read = new HashMap<>();
         for (Instance at : observer.leaves(policy, view)) {
             if (found.size() >= LEAVES_MAX) {
                 problem = "only " + LEAVES_MAX + " leaves of a repository are latched";
             } else if (authority.at(at.path()).latch() != null
+                    && !live.isClaimed(at.path())
                     && authority.at(at.path()).name().equals(policy.name())) {
                 Leaf leaf = Objects.requireNonNullElseGet(
                         leaves.get(Position.leaf(target, at.path())),

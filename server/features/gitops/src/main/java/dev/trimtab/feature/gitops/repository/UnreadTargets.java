@@ -4,7 +4,6 @@ import dev.trimtab.core.resume.UnfinishedWork;
 import dev.trimtab.core.southbound.UnrestoredTargets;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.feature.gitops.files.FileException;
-import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
@@ -67,7 +66,7 @@ record UnreadTargets(Services services, RepositorySettings repository) {
         if (repository.follow() == null
                 && !position.known.contains(target.value())
                 && !files.isEmpty()
-                && LiveFiles.of(view.snapshot()).isEmpty()
+                && services.authorities().files(view.snapshot()).isEmpty()
                 && unrestored.reason(target).isEmpty()
                 && !unrestored.isReleased(target)) {
             unrestored.mark(target, "it was empty, and the repository " + repository.name() + " has files of it");

@@ -2,14 +2,19 @@ package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
+import dev.trimtab.core.ownership.Owner;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.Numbering;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.feature.gitops.authority.AllocatedLeaves;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.Layout;
@@ -17,11 +22,12 @@ import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
 import dev.trimtab.feature.gitops.files.ParsedFile;
 import dev.trimtab.feature.gitops.files.TargetFiles;
-import dev.trimtab.feature.gitops.settings.Owner;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +49,9 @@ final class Writer {
     private final RepositorySettings repository;
     /** The targets whose files were left alone, and why. Each write tries all of their files again. */
     private final Map<TargetId, List<FileException.Fault>> skipped = new TreeMap<>();
+
+    /** The revisions with which all files of targets were compared in this write. */
+    private final Map<TargetId, Revision> compared = new HashMap<>();
 
     private ChangedFiles repairs = new ChangedFiles();
     private boolean repairsAll = true;
@@ -102,6 +111,7 @@ final class Writer {
                 .filter(target -> services.isIn(repository, target))
                 .forEach(repairs::add);
         skipped.clear();
+        compared.clear();
         long last = services.transactions().shown();
         long written = position.written < 0 ? -1 : Math.max(position.written, Math.min(scanned, last));
         boolean hasLog = written >= 0
@@ -214,10 +224,15 @@ final class Writer {
                 TargetFiles files = checkout.files(target, view.model().root());
                 files.requireNoLinks();
                 new UnreadTargets(services, repository).requireRestored(view, files, position);
+                if (changesClaimsAfter(view.snapshot(), Math.max(index, newest))) {
+                    newest = view.snapshot().transaction(); // earlier claims are not known
+                }
                 LiveFiles live = asOf(view, Math.max(index, newest));
                 newest = Math.max(
                         newest, index == Long.MAX_VALUE ? view.snapshot().transaction() : 0);
-                write(position, checkout, changed, live, files);
+                if (!live.visible().revision().equals(compared.get(target))) {
+                    write(position, checkout, changed, live, files);
+                }
             } catch (FileException e) {
                 skipped.put(target, e.faults());
             }
@@ -229,10 +244,15 @@ final class Writer {
         boolean isNew = !checkout.hasFiles(target);
         Authority authority = services.authorities().of(target);
         boolean ownsAll = isNew || (repository.follow() != null && !position.follows);
-        var merge = new Merge(place -> ownsAll ? Merge.Choice.THEIRS : choice(authority, place));
+        AllocatedLeaves allocated = services.authorities().allocated(target);
+        // A recovery must not allocate other values.
+        var merge = new Merge(place -> ownsAll || (place.ours() == null && allocated.has(place.path()))
+                ? Merge.Choice.THEIRS
+                : choice(authority, place));
         Set<Path> tops = new HashSet<>(changed.tops(target));
         List<String> junk = new ArrayList<>();
         if (isNew || changed.isWhole(target)) {
+            compared.put(target, live.visible().revision());
             Map<String, Path> all = live.files();
             tops.addAll(all.values());
             files.names().stream().filter(name -> !all.containsKey(name)).forEach(name -> {
@@ -244,7 +264,9 @@ final class Writer {
                 }
             });
         }
-        if (ownsAll || !authority.owners(Path.ROOT).equals(List.of(Owner.GIT))) {
+        if (ownsAll
+                || !allocated.places().isEmpty()
+                || !authority.owners(Path.ROOT).equals(List.of(Owner.GIT))) {
             // A file that cannot be read is replaced, unless Git's own values would go with it.
             tops.stream()
                     .filter(top -> !ownsAll && authority.owners(top).contains(Owner.GIT))
@@ -263,7 +285,7 @@ final class Writer {
         Authority.Rule rule = authority.at(place.path());
         return switch (rule.owner()) {
             case TRIMTAB -> Merge.Choice.THEIRS;
-            case GIT -> Merge.Choice.OURS;
+            case GIT, SERVICE, LOOP -> Merge.Choice.OURS;
             // Git needs some value to recover from.
             case ENVIRONMENT ->
                 !place.isLeaf() || (place.ours() == null && rule.latch() == null)
@@ -272,24 +294,44 @@ final class Writer {
         };
     }
 
+    private boolean changesClaimsAfter(TargetSnapshot present, long index) {
+        for (long end = present.transaction() + 1; end - 1 > index; ) {
+            List<CommittedTransaction> last = services.store().before(present.target(), end, 1);
+            if (last.isEmpty() || last.getFirst().index() <= index) {
+                return false;
+            }
+            TargetChange change =
+                    TransactionCodec.decode(last.getFirst()).targets().get(present.target());
+            if (change != null && change.requested().isPresent()) {
+                return true;
+            }
+            end = last.getFirst().index();
+        }
+        return false;
+    }
+
     /** The configuration right after a transaction; the present one if that is no longer known. */
     private LiveFiles asOf(TargetView view, long index) {
         TargetId target = view.snapshot().target();
         var present = new VisibleTarget(view, Visibility.ALL);
+        Claims claims = services.authorities().ownership().claims(view.snapshot());
         if (view.snapshot().transaction() <= index) {
-            return new LiveFiles(present);
+            return new LiveFiles(present, claims);
         }
         try {
-            return new LiveFiles(services.store().before(target, index + 1, 1).stream()
-                    .findFirst()
-                    .map(committed -> services.past()
-                            .before(
-                                    present,
-                                    Objects.requireNonNull(committed.revisions().get(target))))
-                    .filter(past -> past.model().equals(view.model()))
-                    .orElse(present));
+            return new LiveFiles(
+                    services.store().before(target, index + 1, 1).stream()
+                            .findFirst()
+                            .map(committed -> services.past()
+                                    .before(
+                                            present,
+                                            Objects.requireNonNull(
+                                                    committed.revisions().get(target))))
+                            .filter(past -> past.model().equals(view.model()))
+                            .orElse(present),
+                    claims);
         } catch (FailureException _) {
-            return new LiveFiles(present);
+            return new LiveFiles(present, claims);
         }
     }
 

@@ -1,35 +1,46 @@
 import { Component, inject, input, resource, signal } from '@angular/core';
-import { Git } from '../../api/git';
+import { Owners } from '../../api/owners';
 import { Session } from '../../api/session';
 import { formatPath, Path } from '../../model/path';
 import { Attempt } from '../../ui/attempt';
 import { ownership } from '../../ui/owner';
+import { PlaceLink } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
 
-/** Says of a node that Git owns where it is changed, and lets an administrator override that for a time. */
+/** Says of a node that Git or a service owns where it is changed, and lets an administrator override that for a time. */
 @Component({
-  selector: 'tt-git-note',
-  imports: [ProblemNote],
+  selector: 'tt-owner-note',
+  imports: [PlaceLink, ProblemNote],
   template: `
     @if (owned(); as owned) {
       @if (owned.override; as override) {
         <p class="card row">
-          <span class="grow">Git's authority is overridden {{ deadline(override.until) }} by {{ override.by }}: {{ override.reason }}</span>
+          <span class="grow">The owner is overridden {{ deadline(override.until) }} by {{ override.by }}: {{ override.reason }}</span>
           @if (session.isAdministrator()) {
             <button type="button" class="button" (click)="end(override.path)">End the override</button>
           }
         </p>
-      } @else if (owned.rule.owner === 'git') {
+      } @else if (owned.rule?.owner === 'git' || owned.services.length) {
         <div class="card stack">
           <p class="row">
             <span class="grow">
-              Git owns this. Change it in
-              @if (file.hasValue()) {
-                <code>{{ file.value() }}</code> of&ngsp;
+              @for (service of owned.services; track $index) {
+                @if (service.instance; as instance) {
+                  The service {{ service.name }} sets values here. Change them in
+                  <tt-place-link [target]="instance.target" [path]="instance.path">{{ instance.keys }}</tt-place-link>.
+                } @else {
+                  A service instance that you may not see sets values here.
+                }
               }
-              <code>{{ owned.repository.url }}</code>.
-              @if (owned.repository.proposes) {
-                A change that you commit here is proposed as a branch.
+              @if (owned.rule?.owner === 'git' && !owned.isOnlyOfServices) {
+                Git owns {{ owned.services.length ? 'the rest' : 'this' }}. Change it in
+                @if (file.hasValue()) {
+                  <code>{{ file.value() }}</code> of&ngsp;
+                }
+                <code>{{ owned.repository?.url }}</code>.
+                @if (owned.repository?.proposes) {
+                  A change that you commit here is proposed as a branch.
+                }
               }
             </span>
             @if (session.isAdministrator() && !isAsking()) {
@@ -67,18 +78,18 @@ import { ProblemNote } from '../../ui/problem-note';
     }
   `,
 })
-export class GitNote {
-  private readonly git = inject(Git);
+export class OwnerNote {
+  private readonly owners = inject(Owners);
   protected readonly session = inject(Session);
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
-  protected readonly owned = ownership(this.target, this.path);
+  protected readonly owned = ownership(this.target, this.path, owners => owners.values(this.target(), this.path()));
   protected readonly isAsking = signal(false);
   protected readonly attempt = new Attempt();
   protected readonly file = resource({
     params: () =>
-      this.owned()?.rule.owner === 'git' && this.path().length ? { target: this.target(), path: formatPath(this.path()) } : undefined,
-    loader: ({ params, abortSignal }) => this.git.file(params.target, params.path, abortSignal),
+      this.owned()?.rule?.owner === 'git' && this.path().length ? { target: this.target(), path: formatPath(this.path()) } : undefined,
+    loader: ({ params, abortSignal }) => this.owners.file(params.target, params.path, abortSignal),
   });
 
   /** The server writes "never" as a day in the year 9999. */
@@ -87,11 +98,11 @@ export class GitNote {
   }
 
   protected async begin(hours: string, reason: string): Promise<void> {
-    if (await this.attempt.run(() => this.git.override(this.target(), formatPath(this.path()), Number(hours) * 3600, reason)))
+    if (await this.attempt.run(() => this.owners.override(this.target(), formatPath(this.path()), Number(hours) * 3600, reason)))
       this.isAsking.set(false);
   }
 
   protected end(path: string): void {
-    void this.attempt.run(() => this.git.endOverride(this.target(), path));
+    void this.attempt.run(() => this.owners.endOverride(this.target(), path));
   }
 }

@@ -1,24 +1,25 @@
-package dev.trimtab.feature.gitops.authority;
+package dev.trimtab.core.ownership;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.Table;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.feature.gitops.files.Values;
-import dev.trimtab.feature.gitops.settings.Place;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Places where administrators have set Git's authority aside for a time. They are records, since Git may own {@code system} too. Thread-safe. */
+/** Places where administrators have set the ownership of Git and services aside for a time. They are records, since Git may own {@code system} too. Thread-safe. */
 public final class Overrides {
 
     private static final Instant NEVER = Instant.parse("9999-12-31T00:00:00Z");
@@ -47,7 +48,8 @@ public final class Overrides {
         }
 
         public ObjectNode json() {
-            return Values.object()
+            return JsonNodeFactory.instance
+                    .objectNode()
                     .put("target", target.value())
                     .put("path", place.toString())
                     .put("by", by)
@@ -65,13 +67,13 @@ public final class Overrides {
         }
     }
 
-    public Overrides(RecordStore store, InstantSource clock) {
+    Overrides(RecordStore store, InstantSource clock) {
         this.clock = clock;
         this.timed = new Table<>(
                         store,
                         "git/overrides",
                         Codec.<List<Entry>>json(
-                                all -> Values.object()
+                                all -> JsonNodeFactory.instance
                                         .arrayNode()
                                         .addAll(all.stream().map(Entry::json).toList()),
                                 (_, json) -> json.valueStream().map(Entry::of).toList()))
@@ -86,8 +88,20 @@ public final class Overrides {
                 .toList();
     }
 
+    /** Those that let people write to a target. */
+    public List<Entry> allowingWrites(TargetId target) {
+        return active().stream()
+                .filter(entry -> entry.target().equals(target) && !entry.isRemoval())
+                .toList();
+    }
+
+    /** Of some overrides, the one that covers a node for the longest time. */
+    public static Optional<Entry> covering(List<Entry> overrides, Path node) {
+        return overrides.stream().filter(entry -> entry.place().covers(node)).max(Comparator.comparing(Entry::until));
+    }
+
     /** The record that keeps a stop at a place of {@code system}. */
-    RecordChange beginStop(Place place, String by) {
+    public RecordChange beginStop(Place place, String by) {
         return stops.change(
                 place.toString(),
                 new Entry(
@@ -101,7 +115,7 @@ public final class Overrides {
     }
 
     /** Removes the stops at or below places of {@code system}. */
-    List<RecordChange> endStops(List<Path> changed) {
+    public List<RecordChange> endStops(List<Path> changed) {
         return stops.rows().stream()
                 .filter(row -> changed.stream().anyMatch(row.value().place()::touches))
                 .map(Table.Row::removal)
@@ -116,7 +130,7 @@ public final class Overrides {
     }
 
     /** Begins an override, in place of an earlier one at the same place. */
-    public synchronized Entry begin(TargetId target, Place place, String by, String reason, Duration duration) {
+    synchronized Entry begin(TargetId target, Place place, String by, String reason, Duration duration) {
         if (reason.isBlank() || reason.length() > TEXT_MAX || place.toString().length() > TEXT_MAX) {
             throw new Failure.Malformed(
                             Path.ROOT,
@@ -138,7 +152,7 @@ public final class Overrides {
         return entry;
     }
 
-    public synchronized void end(TargetId target, Place place) {
+    synchronized void end(TargetId target, Place place) {
         List<Entry> next = without(target, place);
         if (next.size() < timed().size()) {
             timed.put(Table.ONLY, next);

@@ -1,5 +1,6 @@
-package dev.trimtab.feature.gitops.settings;
+package dev.trimtab.core.ownership;
 
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.Comparator;
@@ -34,6 +35,11 @@ public record Place(Path path) {
         return IntStream.range(
                         0, Math.min(path.elements().size(), node.elements().size()))
                 .allMatch(i -> agree(i, node));
+    }
+
+    /** Whether a reader who asks about a node is told of this place. */
+    public boolean isShownAt(Path node, Visibility reader) {
+        return touches(node) && (path.isRoot() || reader.visible(path));
     }
 
     private boolean agree(int index, Path node) {

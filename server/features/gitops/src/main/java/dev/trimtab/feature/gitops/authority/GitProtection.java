@@ -1,17 +1,18 @@
 package dev.trimtab.feature.gitops.authority;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Guesses;
+import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
+import dev.trimtab.core.ownership.Overrides;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Annotations;
@@ -21,7 +22,6 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.Merge;
 import dev.trimtab.feature.gitops.files.Values;
-import dev.trimtab.feature.gitops.settings.Place;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
@@ -33,10 +33,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Refuses writes to what Git owns, or diverts them to a branch. */
-public final class AuthorityCheck implements AdmissionCheck {
+public final class GitProtection {
     private static final int PLACES_MAX = 100;
 
     private final Authorities authorities;
@@ -80,38 +79,41 @@ public final class AuthorityCheck implements AdmissionCheck {
         }
     }
 
-    public AuthorityCheck(Authorities authorities, Authorizer authorizer, BranchPusher pusher) {
+    public GitProtection(Authorities authorities, Authorizer authorizer, BranchPusher pusher) {
         this.authorities = authorities;
 
         this.authorizer = authorizer;
         this.pusher = pusher;
     }
 
-    @Override
-    public Check place() {
-        return Check.OWNERSHIP;
-    }
-
-    @Override
-    public Verdict check(Write write) {
+    Verdict protect(Write write, Overrides overrides) {
         Repositories repositories = authorities.repositories(write.system());
         if (repositories.all().isEmpty()) {
             return Verdict.ALLOW;
         }
+        if (write.source() == Source.GIT) {
+            write.parts()
+                    .forEach((target, part) -> part.rendered()
+                            .ifPresent(rendered -> new Transfers(
+                                            part,
+                                            rendered,
+                                            authorities.ownership().claims(part.before()))
+                                    .requireInFiles(
+                                            new Authority(target, repositories, overrides.allowingWrites(target)))));
+            return Verdict.ALLOW;
+        }
         List<Failure.FailedPrecondition.Place> locked = new ArrayList<>();
         Set<Optional<RepositorySettings>> branchable = new HashSet<>();
-        List<Overrides.Entry> overrides = authorities.overrides().active().stream()
-                .filter(one -> !one.isRemoval())
-                .toList();
+
         for (TargetId target : write.named()) {
-            var authority = new Authority(target, repositories, overrides);
+            var authority = new Authority(target, repositories, overrides.allowingWrites(target));
             List<Path> places = authority.repository().isEmpty() ? List.of() : places(write, target, authority);
             places.stream()
                     .distinct() // a wrong guess is a change too, and must look like a right one
                     .filter(authority::isLocked)
                     .limit(PLACES_MAX)
                     .forEach(path -> locked.add(new Failure.FailedPrecondition.Place(target, path)));
-            if (!places.isEmpty() || write.parts().containsKey(target)) {
+            if (!places.isEmpty() || changesFiles(write.parts().get(target))) {
                 branchable.add(authority
                         .repository()
                         .filter(one -> one.follow() != null
@@ -127,6 +129,19 @@ public final class AuthorityCheck implements AdmissionCheck {
                         locked,
                         repositories,
                         branchable.size() == 1 ? branchable.iterator().next() : Optional.empty());
+    }
+
+    /** The output of services is in no file. */
+    private static boolean changesFiles(Candidate.@Nullable Part part) {
+        return part != null
+                && (!part.change().isOnlyOfServices() || !transferred(part).isEmpty());
+    }
+
+    private static List<Path> transferred(Candidate.Part part) {
+        return part.rendered().stream()
+                .flatMap(rendered -> rendered.transferred().stream())
+                .map(NodeKey::path)
+                .toList();
     }
 
     private Verdict refuse(
@@ -155,33 +170,6 @@ public final class AuthorityCheck implements AdmissionCheck {
                         locked)));
     }
 
-    @Override
-    public List<RulePaths> rules(@Nullable NormalizedNode system) {
-        Repositories all = authorities.repositories(system);
-        List<RulePaths> rules = new ArrayList<>();
-        for (RepositorySettings repository : all.all()) {
-            repository
-                    .rules()
-                    .forEach(rule -> rules.add(
-                            paths(all, repository, "authority rule " + rule.name(), rule.targets(), rule.place())));
-            repository
-                    .latches()
-                    .forEach(policy -> rules.add(
-                            paths(all, repository, "latch " + policy.name(), policy.targets(), policy.place())));
-        }
-        return rules;
-    }
-
-    private static RulePaths paths(
-            Repositories all, RepositorySettings repository, String name, Set<String> targets, Place place) {
-        return new RulePaths(
-                name + " of repository " + repository.name(),
-                Repositories.entry(repository.name()),
-                Set.of(place.path()),
-                (target, _) -> all.of(target).equals(Optional.of(repository))
-                        && (targets.isEmpty() || targets.contains(target.value())));
-    }
-
     /** The topmost changed nodes of each owner. */
     private List<Path> places(Write write, TargetId target, Authority authority) {
         LoadedModel model = write.model(target).orElse(null);
@@ -190,13 +178,17 @@ public final class AuthorityCheck implements AdmissionCheck {
         }
         List<Path> places = new ArrayList<>(Guesses.of(authorizer, write.command(), target, model));
         Candidate.Part part = write.parts().get(target);
+        if (part == null) {
+            return places;
+        }
+        places.addAll(transferred(part));
         var merge = new Merge(place -> {
             places.add(place.path());
             return authority.isLocked(place.path()) || !authority.isDivided(place.path())
                     ? Merge.Choice.OURS
                     : Merge.Choice.DESCEND;
         });
-        for (Edit edit : part == null ? List.<Edit>of() : part.edits()) {
+        for (Edit edit : part.requestedEdits()) {
             Path path = Annotations.governed(edit.path());
             SchemaNode schema = Annotations.isAt(edit.path())
                     ? null
