@@ -102,10 +102,21 @@ final class ServiceBench {
             small.addInstances(0, 1, FEW);
             large.addInstances(0, 1, MANY);
             List<Sample> both = Load.inTurns(
-                    List.of((_, _) -> small.changeHost(FEW), (_, _) -> large.changeHost(MANY)), Duration.ofMillis(250), 50, 20);
+                    List.of((_, _) -> small.changeHost(FEW), (_, _) -> large.changeHost(MANY)),
+                    Duration.ofMillis(250),
+                    50,
+                    20);
             double ratio = both.getLast().costAgainst(both.getFirst());
-            return new Row("service.change", "an instance of 10000 entries", both.getLast().perSecond(), "calls/s",
-                    both.getLast(), "one of 10", ratio, "at most 2.0", ratio <= 2);
+            return new Row(
+                    "service.change",
+                    "an instance of 10000 entries",
+                    both.getLast().perSecond(),
+                    "calls/s",
+                    both.getLast(),
+                    "one of 10",
+                    ratio,
+                    "at most 2.0",
+                    ratio <= 2);
         }
     }
 
@@ -125,10 +136,26 @@ final class ServiceBench {
             server.changeHost(1);
             double millis = (System.nanoTime() - began) / 1e6;
             double bytes = (double) (Heap.used() - without) / (MANY * LEAVES_OF_INSTANCE);
-            show.accept(new Row("service.heap", "the claims of 10000 instances", bytes, "B/leaf", null, "300 bytes",
-                    bytes / 300, "at most 1.0", bytes <= 300));
-            show.accept(new Row("service.start", "the first change after a start", millis, "ms", null, "replaying them",
-                    millis / replay, null, null));
+            show.accept(new Row(
+                    "service.heap",
+                    "the claims of 10000 instances",
+                    bytes,
+                    "B/leaf",
+                    null,
+                    "300 bytes",
+                    bytes / 300,
+                    "at most 1.0",
+                    bytes <= 300));
+            show.accept(new Row(
+                    "service.start",
+                    "the first change after a start",
+                    millis,
+                    "ms",
+                    null,
+                    "replaying them",
+                    millis / replay,
+                    null,
+                    null));
         }
     }
 
@@ -137,11 +164,23 @@ final class ServiceBench {
                 var serving = new Server(ConfigStore.inMemory(), true).configured()) {
             serving.addInstances(0, FEW, 2);
             List<Sample> both = Load.inTurns(
-                    List.of((_, _) -> plain.changeOther(), (_, _) -> serving.changeOther()), Duration.ofMillis(20), 200, 600);
+                    List.of((_, _) -> plain.changeOther(), (_, _) -> serving.changeOther()),
+                    Duration.ofMillis(20),
+                    200,
+                    600);
             // The store's log grows on the heap, and its collections would decide a mean.
-            double ratio = (double) both.getLast().p50().toNanos() / both.getFirst().p50().toNanos();
-            return new Row("service.others", "a target without services", both.getLast().perSecond(), "calls/s",
-                    both.getLast(), "without the feature", ratio, "p50 at most 1.02", ratio <= 1.02);
+            double ratio = (double) both.getLast().p50().toNanos()
+                    / both.getFirst().p50().toNanos();
+            return new Row(
+                    "service.others",
+                    "a target without services",
+                    both.getLast().perSecond(),
+                    "calls/s",
+                    both.getLast(),
+                    "without the feature",
+                    ratio,
+                    "p50 at most 1.02",
+                    ratio <= 1.02);
         }
     }
 
@@ -156,7 +195,9 @@ final class ServiceBench {
                     store, served, Plugins.NONE, targets, authorizer, Clock.systemUTC(), TransactionSettings.DEFAULT);
             transactions.start();
             if (renders) {
-                transactions.claims().renderWith(new ServiceRenderer(new CatalogReader(system.model()), served, authorizer, store));
+                transactions
+                        .claims()
+                        .renderWith(new ServiceRenderer(new CatalogReader(system.model()), served, authorizer, store));
             }
         }
 
@@ -164,22 +205,29 @@ final class ServiceBench {
             update("system", "/system", """
                     {"targets": {"target": [{"name": "nets", "model": "nets", "version": "1.0.0"},
                       {"name": "box", "model": "box", "version": "1.0.0"}, {"name": "other", "model": "box", "version": "1.0.0"}]},
-                     "services": {"service": [{"name": "net", "role": "operator", "shared-target": ["box"], "template": %s}]}}"""
-                    .formatted(JsonNodeFactory.instance.textNode(TEMPLATE)));
+                     "services": {"service": [{"name": "net", "role": "operator", "shared-target": ["box"], "template": %s}]}}""".formatted(JsonNodeFactory.instance.textNode(TEMPLATE)));
             return this;
         }
 
         void addInstances(int from, int to, int hosts) {
-            List<String> entries = IntStream.range(0, hosts).mapToObj("{\"name\":\"host-%d\",\"rate\":0}"::formatted).toList();
-            update("nets", "/net", IntStream.range(from, to)
-                    .mapToObj(i -> "{\"name\":\"net-%d\",\"host\":%s}".formatted(i, entries))
-                    .toList()
-                    .toString());
+            List<String> entries = IntStream.range(0, hosts)
+                    .mapToObj("{\"name\":\"host-%d\",\"rate\":0}"::formatted)
+                    .toList();
+            update(
+                    "nets",
+                    "/net",
+                    IntStream.range(from, to)
+                            .mapToObj(i -> "{\"name\":\"net-%d\",\"host\":%s}".formatted(i, entries))
+                            .toList()
+                            .toString());
         }
 
         void changeHost(int hosts) {
             long number = changes.incrementAndGet();
-            update("nets", "/net[name=net-0]/host[name=host-" + number * 7919 % hosts + "]/rate", Long.toString(number));
+            update(
+                    "nets",
+                    "/net[name=net-0]/host[name=host-" + number * 7919 % hosts + "]/rate",
+                    Long.toString(number));
         }
 
         void changeOther() {
@@ -188,7 +236,8 @@ final class ServiceBench {
 
         private void update(String target, String path, String json) {
             var value = new Value.Json(json.getBytes(StandardCharsets.UTF_8), false);
-            transactions.commit(new Command(ADMIN, List.of(new Operation.Update(new TargetId(target), Path.parse(path), value))));
+            transactions.commit(
+                    new Command(ADMIN, List.of(new Operation.Update(new TargetId(target), Path.parse(path), value))));
         }
 
         @Override

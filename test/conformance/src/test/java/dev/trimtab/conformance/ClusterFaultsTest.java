@@ -110,14 +110,14 @@ class ClusterFaultsTest {
         try (var clients = new Clients(cluster.process(1))) {
             configure(clients, core);
             try (var workflows = new CountingWorkflows(clients, Scale.of(1, 2));
- var orders = new ServiceOrders(faulty, clients)) {
+                    var orders = new ServiceOrders(faulty, clients)) {
                 var load = new RegisterClients(cluster, login(clients));
                 try (load) {
                     var faults = new ClusterFaults(faulty, cluster, load, random);
                     runRounds(faults);
                     try (var afterwards = new Clients(cluster.process(cluster.awaitReady()))) {
                         workflows.check(afterwards);
- orders.check(afterwards);
+                        orders.check(afterwards);
                     }
                     faults.putClockAhead(cluster.awaitReady());
                 }

@@ -34,8 +34,8 @@ final class ServiceOrders implements AutoCloseable {
                    "source": [{"file-name": "orders.yang", "implemented": true, "text": %s}]}]},
                  "targets": {"target": [{"name": "orders", "model": "orders", "version": "1.0.0"},
                    {"name": "items", "model": "orders", "version": "1.0.0"}]},
-                 "services": {"service": [{"name": "order", "role": "operator", "shared-target": ["items"], "template": %s}]}}"""
-                .formatted(JsonNodeFactory.instance.textNode(MODEL), JsonNodeFactory.instance.textNode(TEMPLATE)));
+                 "services": {"service": [{"name": "order", "role": "operator", "shared-target": ["items"], "template": %s}]}}""".formatted(
+                        JsonNodeFactory.instance.textNode(MODEL), JsonNodeFactory.instance.textNode(TEMPLATE)));
         clients.set("items", "/item", "[\"preset\"]");
         var _ = thread.scheduleWithFixedDelay(this::replace, 0, 1, TimeUnit.SECONDS);
     }
@@ -51,22 +51,29 @@ final class ServiceOrders implements AutoCloseable {
 
     private static Clients.Answer order(Clients clients, String instances) {
         return clients.rest("POST", "/api/v1/transactions", """
-                {"operations": [{"operation": "replace", "target": "orders", "path": "/order", "value": %s}]}"""
-                .formatted(instances), "");
+                {"operations": [{"operation": "replace", "target": "orders", "path": "/order", "value": %s}]}""".formatted(instances), "");
     }
 
     /** The last instance has its output, no earlier one has left any, and a person's value outlasts them all. */
     void check(Clients clients) {
         close();
-        await().atMost(FaultyCluster.SETTLED).ignoreExceptions().untilAsserted(() ->
-                assertThat(names(clients.get("items", "/item"))).hasSize(1).isEqualTo(names(clients.get("orders", "/order"))));
+        await().atMost(FaultyCluster.SETTLED)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(names(clients.get("items", "/item")))
+                        .hasSize(1)
+                        .isEqualTo(names(clients.get("orders", "/order"))));
         faulty.untilAnswered(faulty.cluster().nodes(), any -> order(any, "[]"));
-        await().atMost(FaultyCluster.SETTLED).ignoreExceptions().untilAsserted(() ->
-                assertThat(clients.get("items", "/item")).isEqualTo("[\"preset\"]"));
+        await().atMost(FaultyCluster.SETTLED)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(clients.get("items", "/item")).isEqualTo("[\"preset\"]"));
     }
 
     private static List<String> names(String json) {
-        return Pattern.compile("order-\\d+").matcher(json).results().map(found -> found.group()).toList();
+        return Pattern.compile("order-\\d+")
+                .matcher(json)
+                .results()
+                .map(found -> found.group())
+                .toList();
     }
 
     @Override

@@ -129,7 +129,9 @@ final class TargetOutput {
         }
         Resolution resolution = applied.resolution();
         Claims after = resolution.claims();
-        if (added.size() > removed.size() && after.all().size() > CLAIMS_MAX && Check.MEMORY.appliesTo(workspace.command().source())) {
+        if (added.size() > removed.size()
+                && after.all().size() > CLAIMS_MAX
+                && Check.MEMORY.appliesTo(workspace.command().source())) {
             throw new Failure.FailedPrecondition("services would have more than " + CLAIMS_MAX
                             + " claims on one target; give the server a larger heap")
                     .asException();
