@@ -13,7 +13,7 @@ sealed interface Conflict {
 
     record WithPerson(Slot slot, Claim claim, String value) implements Conflict {}
 
-    /** @param owner of the node in the other case; empty for a person */
+    /** A node is in another case of the same choice. Its {@code owner} is empty for a person. */
     record OtherCase(Claim claim, Path other, Optional<Claim> owner) implements Conflict {}
 
     record MissingParent(Claim claim, Path parent) implements Conflict {}
