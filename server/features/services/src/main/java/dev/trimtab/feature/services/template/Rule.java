@@ -47,6 +47,10 @@ public record Rule(
             @Nullable Text priority,
             @Nullable Text order) {}
 
-    /** @param lists how many list entries from the root a changed node must share with the anchor's entry to matter to it */
+    /**
+     * A node that the rule reads.
+     *
+     * @param lists how many list entries from the root a changed node must share with the anchor's entry to matter to it
+     */
     public record Read(SchemaNode node, int lists) {}
 }

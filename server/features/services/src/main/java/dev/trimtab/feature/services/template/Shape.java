@@ -7,7 +7,7 @@ import java.util.List;
 public sealed interface Shape {
     SchemaNode schema();
 
-    /** @param name its element of a path, which all claims share */
+    /** A leaf. Its {@code name} is its element of a path, which all claims share. */
     record Leaf(SchemaNode schema, String name, Text value) implements Shape {}
 
     record LeafList(SchemaNode schema, List<Text> values) implements Shape {}
