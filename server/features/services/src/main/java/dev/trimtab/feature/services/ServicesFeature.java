@@ -7,6 +7,8 @@ import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.feature.services.catalog.CatalogReader;
+import dev.trimtab.feature.services.override.PoolLeaves;
+import dev.trimtab.feature.services.override.Restorer;
 import dev.trimtab.feature.services.render.ServiceRenderer;
 import dev.trimtab.feature.services.rest.ServiceResource;
 import dev.trimtab.feature.services.status.StatusTracker;
@@ -18,14 +20,16 @@ public final class ServicesFeature implements Feature {
     private final CatalogReader catalogs;
     private final StatusTracker status;
     private final ServiceResource resource;
-    private final TemplateAlarms faults;
+    private final TemplateAlarms faults; private final Restorer restorer;
 
     public ServicesFeature(Platform platform) {
         catalogs = new CatalogReader(platform.models().system().model());
         platform.transactions()
                 .claims()
                 .renderWith(new ServiceRenderer(catalogs, platform.models(), platform.authorizer(), platform.store()));
-        status = new StatusTracker(platform, catalogs);
+        platform.ownership().add(new PoolLeaves(catalogs, platform.targets(), platform.models()));
+restorer = new Restorer(platform, catalogs);
+status = new StatusTracker(platform, catalogs);
         platform.reads().deriveStateWith(status::beforeRead);
         resource = new ServiceResource(platform, catalogs, status);
         faults = new TemplateAlarms(catalogs, platform.targets(), platform.models());
@@ -33,7 +37,7 @@ public final class ServicesFeature implements Feature {
 
     @Override
     public List<Controller> controllers() {
-        return List.of(status);
+        return List.of(restorer.controller(), status);
     }
 
     @Override
@@ -43,7 +47,7 @@ public final class ServicesFeature implements Feature {
 
     @Override
     public List<AlarmSource> alarms() {
-        return List.of(faults);
+        return List.of(restorer, faults);
     }
 
     @Override
