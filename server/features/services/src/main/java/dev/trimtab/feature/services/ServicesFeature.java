@@ -20,7 +20,8 @@ public final class ServicesFeature implements Feature {
     private final CatalogReader catalogs;
     private final StatusTracker status;
     private final ServiceResource resource;
-    private final TemplateAlarms faults; private final Restorer restorer;
+    private final TemplateAlarms faults;
+    private final Restorer restorer;
 
     public ServicesFeature(Platform platform) {
         catalogs = new CatalogReader(platform.models().system().model());
@@ -28,8 +29,8 @@ public final class ServicesFeature implements Feature {
                 .claims()
                 .renderWith(new ServiceRenderer(catalogs, platform.models(), platform.authorizer(), platform.store()));
         platform.ownership().add(new PoolLeaves(catalogs, platform.targets(), platform.models()));
-restorer = new Restorer(platform, catalogs);
-status = new StatusTracker(platform, catalogs);
+        restorer = new Restorer(platform, catalogs);
+        status = new StatusTracker(platform, catalogs);
         platform.reads().deriveStateWith(status::beforeRead);
         resource = new ServiceResource(platform, catalogs, status);
         faults = new TemplateAlarms(catalogs, platform.targets(), platform.models());

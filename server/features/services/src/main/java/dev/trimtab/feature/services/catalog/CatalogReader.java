@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.target.SystemSection;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -76,5 +78,15 @@ public final class CatalogReader {
             templates.put(catalog.definitions(), known);
         }
         return known;
+    }
+
+    /** The leaves of a target's model that templates allocate. */
+    public Stream<SchemaNode> allocatedLeaves(
+            Catalog catalog, TargetId target, Function<ModelId, Optional<ServedModel>> models) {
+        return catalog.byTarget().get(target).stream()
+                .filter(offer -> offer.home().id().equals(target))
+                .flatMap(offer -> compile(catalog, models).of(offer).stream())
+                .flatMap(template -> template.pools().stream())
+                .map(pool -> pool.leaf().node());
     }
 }

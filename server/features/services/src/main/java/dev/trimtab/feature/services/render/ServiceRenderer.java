@@ -55,15 +55,8 @@ public final class ServiceRenderer implements Renderer {
 
     @Override
     public Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target) {
-        Catalog catalog = catalogs.in(system);
-        return !catalog.byTarget().containsKey(target)
-                ? Set.of()
-                : catalog.byTarget().get(target).stream()
-                        .filter(offer -> offer.home().id().equals(target))
-                        .flatMap(offer -> catalogs.compile(catalog, models::findLoaded).of(offer).stream())
-                        .flatMap(template -> template.pools().stream())
-                        .map(pool -> pool.leaf().node())
-                        .collect(Collectors.toSet());
+        return catalogs.allocatedLeaves(catalogs.in(system), target, models::findLoaded)
+                .collect(Collectors.toSet());
     }
 
     @Override
