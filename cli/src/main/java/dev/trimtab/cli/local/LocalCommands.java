@@ -35,6 +35,11 @@ public final class LocalCommands {
                 "compare");
     }
 
+    /** {@code services test}. */
+    public static Object testService() {
+        return new ServicesTestCommand();
+    }
+
     /** Prints the versions of the server's program and of what comes with it. */
     public static void printVersions() throws Exception {
         Program.SERVER.run(List.of("--version"));

@@ -1,10 +1,12 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.claim.Claims;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -24,6 +26,9 @@ public interface Renderer {
      * @throws dev.trimtab.engine.failure.FailureException if the command has to be refused
      */
     Map<TargetId, Rendered> render(Workspace workspace);
+
+    /** The leaves of a target's model that templates allocate. It does not fail. */
+    Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target);
 
     /** The claims on all targets that have any, from committed configurations. */
     Map<TargetId, Claims> renderAll(Function<TargetId, Optional<Configuration>> committed);

@@ -18,9 +18,11 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -31,11 +33,16 @@ final class BlameSearch {
     private final Models models;
     private final Set<Path> open;
     private final Map<Path, Long> found = new HashMap<>();
+    private final Set<Path> ofServices = new HashSet<>();
 
     /** @param open the leaves to find; those that are found are removed */
     BlameSearch(Models models, Set<Path> open) {
         this.models = models;
         this.open = open;
+    }
+
+    boolean isOfService(Path leaf) {
+        return ofServices.contains(leaf);
     }
 
     boolean isDone() {
@@ -55,6 +62,7 @@ final class BlameSearch {
     boolean look(long transaction, TargetChange change) {
         LoadedModel model = models.require(change.model()).model();
         Map<Path, String> carriedOver = change.migrated().map(this::before).orElse(Map.of());
+        Predicate<Path> isOutput = change.serviceOutput();
         int openBefore = open.size();
         for (Edit edit : change.edits()) {
             if (edit instanceof Edit.Put put && !Annotations.isAt(put.path())) {
@@ -63,6 +71,9 @@ final class BlameSearch {
                 leaves(model, at, put.json()).forEach((leaf, json) -> {
                     if (!json.equals(before.get(leaf)) && open.remove(leaf)) {
                         found.put(leaf, transaction);
+                        if (isOutput.test(leaf)) {
+                            ofServices.add(leaf);
+                        }
                     }
                 });
             }

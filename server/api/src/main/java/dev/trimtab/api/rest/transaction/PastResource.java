@@ -88,6 +88,9 @@ public final class PastResource {
         if (leaf.transaction() > 0) {
             out.writeNumberField("transaction", leaf.transaction());
         }
+        if (leaf.isOfService()) {
+            out.writeBooleanField("service", true);
+        }
         out.writeEndObject();
     }
 

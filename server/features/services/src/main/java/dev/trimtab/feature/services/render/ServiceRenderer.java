@@ -14,6 +14,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.feature.services.catalog.Catalog;
 import dev.trimtab.feature.services.catalog.CatalogReader;
@@ -26,8 +27,10 @@ import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -48,6 +51,12 @@ public final class ServiceRenderer implements Renderer {
     @Override
     public boolean concerns(@Nullable NormalizedNode system, TargetId target) {
         return catalogs.in(system).byTarget().containsKey(target);
+    }
+
+    @Override
+    public Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target) {
+        return catalogs.allocatedLeaves(catalogs.in(system), target, models::findLoaded)
+                .collect(Collectors.toSet());
     }
 
     @Override
