@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The variables and the targets of one instance, for one run of a rule. Not thread-safe. */
@@ -149,8 +148,8 @@ final class InstanceScope implements Bindings {
 
     private Collection<LabelledTarget> named(String target) {
         try {
-            return Stream.ofNullable(offer.reachable().get(new TargetId(target)))
-                    .toList();
+            LabelledTarget found = offer.reachable().get(new TargetId(target));
+            return found == null ? List.of() : List.of(found);
         } catch (IllegalArgumentException _) {
             return List.of();
         }

@@ -51,7 +51,7 @@ record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
 
     /** An expression may look at any entry, so the role needs a leaf in all of them. */
     private static boolean isReadable(SchemaNode node, PolicyDecision decision) {
-        return node.children().isEmpty() && !node.isKey()
+        return (node.children().isEmpty() && !node.isKey())
                 ? decision.allows(node.path())
                 : decision.access(node.isKey() ? node.path().parent() : node.path()) != PolicyDecision.Access.NONE;
     }
