@@ -185,6 +185,7 @@ export class NodeForm implements EntryKeeper {
   private async submit(): Promise<ValidationError.WithOptionalFieldTree[]> {
     const violations = await this.save()();
     if (this.document().contested().length) this.showMistake();
+    if (this.host.isConnected) afterNextRender(() => this.host.querySelector('section.told')?.scrollIntoView({ block: 'center' }), { injector: this.injector });
     const found = this.within(violations);
     this.refused.set({ draft: this.draft(), mistakes: found });
     return found.flatMap(({ key, message }) => {

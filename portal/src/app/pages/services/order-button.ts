@@ -24,12 +24,12 @@ import { Session } from '../../api/session';
       </mat-menu>
     } @else if (session.isAdministrator()) {
       <p class="soft">No enterprise has it yet. Offer it with</p>
-      <code>trimtab services offer {{ service().name }} --enterprise NAME</code>
+      <code>trimtab services offer {{ service().name }} <span>--enterprise NAME</span></code>
     } @else {
       <p class="soft">To order it, ask an administrator.</p>
     }
   `,
-  styles: ':host { overflow-wrap: anywhere; }',
+  styles: ':host { overflow-wrap: anywhere; } code span { white-space: nowrap; }',
 })
 export class OrderButton {
   private readonly router = inject(Router);

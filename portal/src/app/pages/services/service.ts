@@ -8,7 +8,6 @@ import { entryTitle } from '../../model/names';
 import { parsePath } from '../../model/path';
 import { Attempt } from '../../ui/attempt';
 import { Empty } from '../../ui/empty';
-import { Icon } from '../../ui/icon';
 import { latest } from '../../ui/latest';
 import { PlaceLink } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
@@ -23,12 +22,20 @@ const PAGE_SIZE = 50;
 /** One service: its instances, their status, and what can be done with each. */
 @Component({
   selector: 'tt-service',
-  imports: [Empty, Icon, InstanceStatus, MatMenuModule, OrderButton, PlaceLink, ProblemNote, RouterLink],
+  imports: [Empty, InstanceStatus, MatMenuModule, OrderButton, PlaceLink, ProblemNote, RouterLink],
   templateUrl: './service.html',
   styles: `
-    .card, tt-problem, .pages { margin-top: 16px; }
-    .actions { justify-content: flex-end; }
-    td li + li { margin-top: 4px; }
+    .card,
+    tt-problem,
+    .pages {
+      margin-top: 16px;
+    }
+    .actions {
+      justify-content: flex-end;
+    }
+    td li + li {
+      margin-top: 4px;
+    }
   `,
 })
 export class ServicePage {

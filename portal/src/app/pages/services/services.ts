@@ -21,7 +21,9 @@ import { OrderButton } from './order-button';
       <ul class="catalogue">
         @for (service of all.value(); track service.name) {
           <li class="card">
-            <h2><a [routerLink]="['/services', service.name]">{{ service.title || service.name }}</a></h2>
+            <h2>
+              <a [routerLink]="['/services', service.name]">{{ service.title || service.name }}</a>
+            </h2>
             <p class="soft">{{ service.description }}</p>
             <div class="row">
               <tt-order-button [service]="service" />
