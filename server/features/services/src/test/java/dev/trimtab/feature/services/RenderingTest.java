@@ -20,6 +20,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -70,10 +71,8 @@ class RenderingTest {
         lab.commit(A, put("globex", "/net[name=b]", "{'vlan':20}"));
         var next = new Command(ADMIN, List.of(service("net", TEMPLATE.replace("kind: service", "kind: new"))));
 
-        assertThat(lab.transactions
-                        .tryOut(next)
-                        .targets()
-                        .get(new TargetId("core"))
+        assertThat(Objects.requireNonNull(
+                                lab.transactions.tryOut(next).targets().get(new TargetId("core")))
                         .edits())
                 .extracting(edit -> edit.path().toString())
                 .containsExactlyInAnyOrder("/vlan[id=10]/kind", "/vlan[id=20]/kind");
