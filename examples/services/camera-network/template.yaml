@@ -16,10 +16,11 @@ targets:
   apps: {model: lifecycle, version: 1.0.0}
 
 rules:
-  # The inventory says whose a site is. For any other site, the key finds nothing, and the instance is refused.
-  - name: own-site
+  - name: site-vlan
+    must: $inventory/site[name = $instance/site]/organisation = $enterprise
+    error-message: "The inventory has no site {site} of {$enterprise}."
     target: inventory
-    path: /site[name={$inventory/site[name = $instance/site][organisation = $enterprise]/name}]/vlan[name={name}-cameras]
+    path: /site[name={site}]/vlan[name={name}-cameras]
     value: {id: "{vlan}"}
 
   - name: prefix
@@ -76,6 +77,8 @@ rules:
 
   # The cluster's labels choose it, so nobody can name that of another enterprise.
   - name: recorder
+    must: $apps/cluster[label[name = 'enterprise']/value = $enterprise][label[name = 'site']/value = $instance/site]
+    error-message: "There is no cluster of {$enterprise} at the site {site}."
     target: apps
     path: /deployment[name={$enterprise}-{name}-cameras]
     value:

@@ -15,6 +15,8 @@ targets:
 rules:
   # The cluster's labels choose it, so nobody can name that of another enterprise.
   - name: deployment
+    must: $apps/cluster[label[name = 'enterprise']/value = $enterprise][label[name = 'site']/value = $instance/site]
+    error-message: "There is no cluster of {$enterprise} at the site {site}."
     target: apps
     path: /deployment[name={$enterprise}-{name}-app]
     value:

@@ -28,4 +28,4 @@ input:
   globex-camera-network:
     camera-network: [{name: yard, site: berlin, upf: upf-yard, camera: [gate]}]
 
-refused: rule 'own-site'
+refused: The inventory has no site

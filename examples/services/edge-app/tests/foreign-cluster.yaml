@@ -27,4 +27,4 @@ input:
   globex-edge-app:
     edge-app: [{name: counter, site: berlin, slice: globex-video}]
 
-refused: "'where'"
+refused: There is no cluster of

@@ -143,6 +143,16 @@ class RenderingTest {
     }
 
     @Test
+    void aMustHoldsForTheInstanceAndForWhatItReads() {
+        rules(
+                "{name: r, target: core, must: '$core/port[name = current()/name]', error-message: 'no port {name}', path: /uplink/fixed, value: x}");
+        assertThat(lab.refusal(ALICE, A)).contains("no port a");
+
+        lab.commit(A, put("core", "/port[name=a]", "{}"));
+        assertThat(lab.refusal(delete("core", "/port"))).contains("/net[name=a]", "no port a");
+    }
+
+    @Test
     void casesOfAChoiceConflict() {
         rules(
                 "{name: d, when: vlan = 10, target: core, path: /uplink/dhcp, value: [null]}",

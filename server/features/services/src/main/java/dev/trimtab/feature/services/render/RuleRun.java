@@ -83,6 +83,12 @@ final class RuleRun {
                     run(rest, context, target);
                 }
             }
+            case Rule.Must(var condition, Text message) -> {
+                if (!condition.holds(context, scope)) {
+                    throw new RenderException(scope.name(), message.require(context, scope));
+                }
+                run(rest, context, target);
+            }
             case Rule.ForEach(String variable, var nodes) -> {
                 for (XNode node : nodes.nodes(context, scope)) {
                     requireBounded(++passes, "passes through for-each");

@@ -37,6 +37,9 @@ public record Rule(
     /** Goes on if a condition holds. */
     public record When(TemplateExpression condition) implements Step {}
 
+    /** Refuses the instance unless a condition holds. */
+    public record Must(TemplateExpression condition, Text message) implements Step {}
+
     /** Goes on for each target; {@code name} replaces that of the selector. */
     public record OnTargets(
             Template.Selector selector, @Nullable Text name) implements Step {}

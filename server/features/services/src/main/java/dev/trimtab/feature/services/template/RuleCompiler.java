@@ -40,6 +40,8 @@ final class RuleCompiler {
                 "name",
                 "for-each",
                 "when",
+                "must",
+                "error-message",
                 "target",
                 "target-name",
                 "path",
@@ -72,6 +74,11 @@ final class RuleCompiler {
                         expressions.declare(one.alias(), one.model().validator().schema(), one.line()));
         rule.find("for-each").ifPresent(this::addLoops);
         rule.find("when").ifPresent(node -> add(new Rule.When(expressions.compile(node, context))));
+        if (rule.find("must").isPresent() || rule.find("error-message").isPresent()) {
+            add(new Rule.Must(
+                    expressions.compile(rule.require("must"), context),
+                    expressions.text(rule.require("error-message"), context)));
+        }
         selectTargets();
         var shapes = new ShapeCompiler(expressions, context);
         Rule.Output output = output(shapes);
