@@ -23,7 +23,9 @@ let portal;
 before(
   async () => {
     portal = await Portal.another('');
-    await portal.request('PUT', `${SYSTEM}/models/model/tiers/1.0.0`, { source: [{ 'file-name': 'tiers.yang', text: YANG, implemented: true }] });
+    await portal.request('PUT', `${SYSTEM}/models/model/tiers/1.0.0`, {
+      source: [{ 'file-name': 'tiers.yang', text: YANG, implemented: true }],
+    });
     await portal.request('POST', '/api/v1/targets', { name: 'core', model: 'aether', version: '2.1.0' });
     await portal.request('POST', '/api/v1/targets', { name: 'orders', model: 'tiers', version: '1.0.0' });
     await portal.request('PUT', `${SYSTEM}/services/service/tiers`, { template: TEMPLATE, role: 'operator', 'shared-target': ['core'] });
