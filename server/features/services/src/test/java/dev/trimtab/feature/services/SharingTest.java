@@ -35,7 +35,7 @@ class SharingTest {
 
     @Test
     void equalValuesGoWithTheLastOwner() {
-        assertThat(lab.commit(ALICE, A).targets()).hasSize(2);
+        assertThat(lab.commit(ALICE, A).hidden()).hasSize(1);
         lab.commit(GREG, put("globex", "/net[name=b]", "{'vlan':10,'mtu':1500}"));
 
         lab.commit(ALICE, DELETE_A);
