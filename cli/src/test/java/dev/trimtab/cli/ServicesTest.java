@@ -31,6 +31,7 @@ class ServicesTest {
                 200,
                 "{'services':[{'name':'net','model':'nets','version':'1.0.0','offers':[{'target':'acme-nets'}]}]}");
         answer(COMMIT, 201, "{'transaction':7}");
+        answer(COMMIT + "?dry-run=true", 200, "{}");
         service = Files.createDirectory(folder.resolve("net"));
         Files.writeString(service.resolve("template.yaml"), "model: nets\nversion: 2.0.0\n");
         Files.writeString(service.resolve("nets.yang"), "module nets {}");
@@ -59,6 +60,17 @@ class ServicesTest {
         assertThat(sent())
                 .contains("model[name=nets][version=2.0.0]", "target[name=acme-nets]','value':{'version':'2.0.0'}")
                 .doesNotContain("role", "shared");
+    }
+
+    @Test
+    void newVersionLosesValuesOnlyIfThatIsAllowed() {
+        answer(
+                COMMIT + "?dry-run=true",
+                200,
+                "{'targets':[{'target':'acme-nets','migrated':{'notes':[{'from':'/net/mtu'}]}}]}");
+        assertThat(run("add " + service).err()).contains("/net/mtu of target acme-nets", "--allow-loss");
+        assertThat(server.lines()).doesNotContain(COMMIT);
+        assertThat(run("add --allow-loss " + service).code()).isZero();
     }
 
     @Test

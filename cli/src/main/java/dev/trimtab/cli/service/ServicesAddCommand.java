@@ -8,6 +8,7 @@ import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.model.YangFiles;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
@@ -62,6 +63,9 @@ final class ServicesAddCommand implements Callable<Integer> {
             description = "the same for the targets with this label")
     private List<String> sharedLabels = List.of();
 
+    @Option(names = "--allow-loss", description = "lets a new version of the model drop values that instances have")
+    private boolean allowsLoss;
+
     @Mixin
     private final ServerOptions server;
 
@@ -89,9 +93,11 @@ final class ServicesAddCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         ServiceFolder service = ServiceFolder.read(folder);
         try (ApiClient api = server.connect()) {
-            ApiRequest request = change(service, ServiceList.read(api).find(service.name()))
-                    .request()
-                    .longerBy(RENDER_MAX);
+            Optional<JsonNode> present = ServiceList.read(api).find(service.name());
+            ApiRequest request = change(service, present).request().longerBy(RENDER_MAX);
+            if (!options.dryRun() && !allowsLoss && !migrated(service, present).isEmpty()) {
+                refuseLoss(api.send(request.query("dry-run", "true")).body());
+            }
             if (!options.dryRun() || !output.forPeople()) {
                 return output.make(api, request, options);
             }
@@ -130,13 +136,30 @@ final class ServicesAddCommand implements Callable<Integer> {
                 target -> definition.withArrayProperty("shared-target").add(target));
         sharedLabels.forEach(
                 label -> definition.withArrayProperty("shared-label").add(label));
-        present.filter(old -> old.path("model").asText().equals(service.model())
-                        && !old.path("version").asText().equals(service.version()))
-                .map(ServiceList::targets)
-                .orElse(List.of())
+        migrated(service, present)
                 .forEach(target -> change.add("update", SystemChange.entry("target", target))
                         .put("version", service.version()));
         return change;
+    }
+
+    /** The targets whose instances get another version of the model. */
+    private static List<String> migrated(ServiceFolder service, Optional<JsonNode> present) {
+        return present.filter(old -> old.path("model").asText().equals(service.model())
+                        && !old.path("version").asText().equals(service.version()))
+                .map(ServiceList::targets)
+                .orElse(List.of());
+    }
+
+    private static void refuseLoss(JsonNode preview) {
+        for (JsonNode target : preview.path("targets")) {
+            for (JsonNode note : target.path("migrated").path("notes")) {
+                if (!note.has("to")) {
+                    throw new WrongInputException("the new model loses values of instances, such as "
+                            + Plain.of(note.path("from")) + " of target " + Plain.of(target.path("target"))
+                            + "; --dry-run lists them, and --allow-loss accepts that");
+                }
+            }
+        }
     }
 
     /** The text of the files would bury what happens to the instances. */

@@ -374,14 +374,15 @@ final class InstanceExecutor {
                         false)
                 : parts.transactions().undoing(rollback(principal, change.undone(), comment));
         return new Command(
-                principal,
-                wanted.operations(),
-                comment,
-                key(pending),
-                wanted.expected(),
-                false,
-                instances.replacement(kept, made),
-                isUndo ? Command.Undo.REQUESTED : wanted.undo());
+                        principal,
+                        wanted.operations(),
+                        comment,
+                        key(pending),
+                        wanted.expected(),
+                        false,
+                        instances.replacement(kept, made),
+                        isUndo ? Command.Undo.REQUESTED : wanted.undo())
+                .undoing(wanted.undone());
     }
 
     /** The id of the instance whose step has an idempotency key. */

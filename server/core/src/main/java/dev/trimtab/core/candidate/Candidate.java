@@ -98,7 +98,8 @@ public record Candidate(
                     ground.nextRevision(),
                     edits,
                     migrated,
-                    rendered.map(Rendered::requested));
+                    rendered.map(Rendered::requested),
+                    rendered.map(Rendered::sharesBefore).orElse(Map.of()));
         }
 
         /** The configuration that it builds on, without the transaction and time of that. */

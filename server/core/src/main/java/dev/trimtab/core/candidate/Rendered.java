@@ -7,6 +7,7 @@ import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param requested the edits that the command itself asks for
  * @param overwritten the claims whose values the command changes or deletes by hand; it needs an override for each
  * @param transferred the nodes that go from people to services or back, by adopting and detaching
+ * @param sharesBefore as a {@code TargetChange} has them
  * @param referable the targets to which claimed values may refer, whatever the principal may read
  * @param records to commit with it
  */
@@ -26,5 +28,6 @@ public record Rendered(
         List<Edit> requested,
         List<Claim> overwritten,
         List<NodeKey> transferred,
+        Map<String, Boolean> sharesBefore,
         Set<TargetId> referable,
         List<RecordChange> records) {}

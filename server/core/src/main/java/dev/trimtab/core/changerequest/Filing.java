@@ -142,6 +142,10 @@ public final class Filing {
     }
 
     private boolean isSameAsPlain(Command command, Referral undo) {
+        if (command.undone().values().stream()
+                .anyMatch(change -> !change.sharesBefore().isEmpty())) {
+            return false;
+        }
         try {
             return examine(command.principal(), command.operations())
                     .filter(plain ->

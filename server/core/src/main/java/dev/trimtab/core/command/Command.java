@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param records changed with the configuration, all or nothing, and also if the configuration is as the command wants it already
  * @param undo whether it rolls back an earlier transaction
  * @param confirmation null unless it is to be undone if nobody confirms it in time
+ * @param undone what the transaction changed that it takes back; empty if it names none
  */
 public record Command(
         Principal principal,
@@ -31,7 +32,8 @@ public record Command(
         boolean dryRun,
         List<RecordChange> records,
         Undo undo,
-        @Nullable Confirmation confirmation) {
+        @Nullable Confirmation confirmation,
+        Map<TargetId, TargetChange> undone) {
 
     /** Whether a command takes something back, and who wants that. */
     public enum Undo {
@@ -60,7 +62,7 @@ public record Command(
             boolean dryRun,
             List<RecordChange> records,
             Undo undo) {
-        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, null);
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, null, Map.of());
     }
 
     /** A command that undoes nothing. */
@@ -103,13 +105,20 @@ public record Command(
 
     /** The same as a confirmed commit; as a plain one for null. */
     public Command awaiting(@Nullable Confirmation wanted) {
-        return new Command(principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, wanted);
+        return new Command(
+                principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, wanted, undone);
+    }
+
+    /** The same as the undo of a transaction with these changes. */
+    public Command undoing(Map<TargetId, TargetChange> changes) {
+        return new Command(
+                principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, confirmation, changes);
     }
 
     /** The same with these records in place of its own. */
     public Command with(List<RecordChange> others) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, others, undo, confirmation);
+                principal, operations, comment, idempotencyKey, expected, dryRun, others, undo, confirmation, undone);
     }
 
     /** That of its principal, unless the server takes a transaction back in their name. */
@@ -123,6 +132,6 @@ public record Command(
 
     /** The same as a dry run. */
     public Command asDryRun() {
-        return new Command(principal, operations, comment, "", expected, true, List.of(), undo, confirmation);
+        return new Command(principal, operations, comment, "", expected, true, List.of(), undo, confirmation, undone);
     }
 }

@@ -5,6 +5,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,15 +21,27 @@ import java.util.stream.Stream;
  *     nothing to its new configuration
  * @param migrated empty where the target kept its model
  * @param requested what the command itself asked for, if it changed the claims of services here; there may then be no edits at all
+ * @param sharesBefore the claimed nodes in which people gained or lost a share, each with whether they had one; for an undo alone
  */
 public record TargetChange(
         ModelId model,
         Revision revision,
         List<Edit> edits,
         Optional<Migrated> migrated,
-        Optional<List<Edit>> requested) {
+        Optional<List<Edit>> requested,
+        Map<String, Boolean> sharesBefore) {
     public TargetChange {
         edits = List.copyOf(edits);
+    }
+
+    /** A change that is only shown. */
+    public TargetChange(
+            ModelId model,
+            Revision revision,
+            List<Edit> edits,
+            Optional<Migrated> migrated,
+            Optional<List<Edit>> requested) {
+        this(model, revision, edits, migrated, requested, Map.of());
     }
 
     /** A change in which services have no part. */

@@ -73,7 +73,8 @@ public final class SecretEraser implements Eraser {
                 change.revision(),
                 isOfModel ? erase(change.edits()) : change.edits(),
                 change.migrated().map(migrated -> erase(migrated, isOfModel)),
-                change.requested().map(edits -> isOfModel ? erase(edits) : edits));
+                change.requested().map(edits -> isOfModel ? erase(edits) : edits),
+                change.sharesBefore());
     }
 
     private Migrated erase(Migrated migrated, boolean isToModel) {

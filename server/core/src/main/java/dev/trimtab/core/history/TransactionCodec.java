@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.google.common.collect.ImmutableMap;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
@@ -89,6 +90,15 @@ public final class TransactionCodec {
         write("edits", change.edits(), out);
         if (change.requested().isPresent()) {
             write("requested", change.requested().get(), out);
+        }
+        if (!change.sharesBefore().isEmpty()) {
+            out.writeArrayFieldStart("shares");
+            for (var share : change.sharesBefore().entrySet()) {
+                out.writeStartObject();
+                out.writeStringField(share.getValue() ? "lost" : "gained", share.getKey());
+                out.writeEndObject();
+            }
+            out.writeEndArray();
         }
         if (change.migrated().isPresent()) {
             write(change.migrated().get(), out);
@@ -213,6 +223,7 @@ public final class TransactionCodec {
             List<Edit> edits = List.of();
             Migrated migrated = null;
             List<Edit> requested = null;
+            Map<String, Boolean> shares = Map.of();
             while (in.nextToken() == JsonToken.FIELD_NAME) {
                 String name = in.currentName();
                 in.nextToken();
@@ -221,6 +232,7 @@ public final class TransactionCodec {
                     case "version" -> version = in.getText();
                     case "edits" -> edits = objects(this::edit);
                     case "requested" -> requested = objects(this::edit);
+                    case "shares" -> shares = ImmutableMap.copyOf(objects(this::share));
                     case "migrated" -> migrated = migrated();
                     default -> in.skipChildren();
                 }
@@ -231,7 +243,15 @@ public final class TransactionCodec {
                     revision,
                     edits,
                     Optional.ofNullable(migrated),
-                    Optional.ofNullable(requested));
+                    Optional.ofNullable(requested),
+                    shares);
+        }
+
+        private Map.Entry<String, Boolean> share() throws IOException {
+            boolean isLost = in.nextFieldName().equals("lost");
+            String node = in.nextTextValue();
+            in.nextToken();
+            return Map.entry(node, isLost);
         }
 
         private Migrated migrated() throws IOException {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -143,9 +144,10 @@ final class DestructiveEffects {
     /**
      * The effects as a principal may know them. Those at places that are hidden become one line for each target.
      *
-     * @param changed targets of the same change; one of them stands in for a target that the principal does not know
+     * @param changed by the same command; one of its own targets stands in for a target that the principal does not know
      */
-    List<DestructiveEffect> seenBy(Principal principal, List<DestructiveEffect> effects, Set<TargetId> changed) {
+    List<DestructiveEffect> seenBy(
+            Principal principal, List<DestructiveEffect> effects, Map<TargetId, TargetChange> changed) {
         return effects.stream()
                 .map(effect -> mayRead(principal, effect)
                         ? effect
@@ -160,10 +162,10 @@ final class DestructiveEffects {
                 .toList();
     }
 
-    private TargetId known(Principal principal, TargetId target, Set<TargetId> changed) {
+    private TargetId known(Principal principal, TargetId target, Map<TargetId, TargetChange> changed) {
         return Stream.concat(
                         Stream.of(target),
-                        changed.stream()
+                        Maps.filterValues(changed, change -> !change.isOnlyOfServices()).keySet().stream()
                                 .filter(other -> !other.equals(TargetId.SYSTEM))
                                 .sorted())
                 .filter(one -> Stream.of(Action.READ, Action.WRITE)

@@ -140,14 +140,15 @@ final class Rollback {
     Command command(RollbackCommand request) {
         String comment = request.comment().isEmpty() ? "rollback of transaction " + request.index() : request.comment();
         return new Command(
-                request.principal(),
-                operations,
-                comment,
-                request.idempotencyKey(),
-                expected,
-                request.dryRun(),
-                List.of(),
-                request.undo());
+                        request.principal(),
+                        operations,
+                        comment,
+                        request.idempotencyKey(),
+                        expected,
+                        request.dryRun(),
+                        List.of(),
+                        request.undo())
+                .undoing(transaction.targets());
     }
 
     /**

@@ -270,8 +270,7 @@ public final class TransactionService implements AutoCloseable {
     private CommitResult withVisibleEffects(Command command, CommitResult result) {
         return result.effects().isEmpty()
                 ? result
-                : result.withEffects(effects.seenBy(
-                        command.principal(), result.effects(), result.targets().keySet()));
+                : result.withEffects(effects.seenBy(command.principal(), result.effects(), result.targets()));
     }
 
     /**
@@ -417,7 +416,7 @@ public final class TransactionService implements AutoCloseable {
 
     /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
     public List<DestructiveEffect> effects(Principal principal, Preview preview) {
-        return effects.seenBy(principal, effects.of(preview), preview.changes().keySet());
+        return effects.seenBy(principal, effects.of(preview), preview.changes());
     }
 
     /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */

@@ -153,6 +153,19 @@ class RenderingTest {
     }
 
     @Test
+    void aSecretFlowsIntoASecretAndARuleMayAskWhetherItIsSet() {
+        rules("{name: r, when: password, target: core, path: /uplink, value: {fixed: x, password: '{password}'}}");
+        lab.commit(A);
+        assertThat(lab.get("core", "/uplink")).isEmpty();
+
+        lab.commit(net("a", "{'vlan':10,'password':'s3cret'}"));
+        assertThat(lab.get("core", "/uplink/password")).isEqualTo("'s3cret'");
+        assertThat(lab.refusal(net("b", "{'vlan':10,'password':'other'}")))
+                .contains("conflict")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
     void casesOfAChoiceConflict() {
         rules(
                 "{name: d, when: vlan = 10, target: core, path: /uplink/dhcp, value: [null]}",
@@ -173,6 +186,15 @@ class RenderingTest {
 
         assertThat(lab.get("core", "/acl")).isEqualTo("[{'name':'z'},{'name':'b','peer':['y','x']},{'name':'a'}]");
         assertThat(lab.refusal(put("core", "/acl[name=b]/peer", "['x','y']"))).contains("decides the order");
+    }
+
+    @Test
+    void aNegativeOrderGoesBeforePeoplesEntries() {
+        rules("{name: r, target: core, path: '/acl[name={name}]', order: '{vlan - 20}'}");
+        lab.commit(put("core", "/acl[name=deny]", "{}"), A);
+        lab.commit(net("b", "{'vlan':11}"), net("c", "{'vlan':20}"));
+
+        assertThat(lab.get("core", "/acl")).isEqualTo("[{'name':'a'},{'name':'b'},{'name':'deny'},{'name':'c'}]");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static dev.trimtab.feature.services.Lab.delete;
 import static dev.trimtab.feature.services.Lab.net;
 import static dev.trimtab.feature.services.Lab.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -97,6 +98,9 @@ class SharingTest {
         lab.commit(put("core", VLAN + "/note", "'mine'"));
 
         assertThat(lab.refusal(DELETE_A)).contains("values that a person or a loop has set");
+        assertThat(lab.refusal(ALICE, DELETE_A))
+                .contains("somebody has added values")
+                .doesNotContain("core");
         lab.commit(DELETE_A, delete("core", VLAN + "/note"));
         assertThat(lab.get("core", "/")).isEqualTo("{}");
     }
@@ -139,6 +143,46 @@ class SharingTest {
 
         lab.undo(ALICE, first);
         assertThat(lab.get("core", VLAN)).isEqualTo("{'id':10,'kind':'service'}");
+    }
+
+    @Test
+    void anUndoRestoresWhatWasAdopted() {
+        lab.commit(put("core", VLAN, BY_HAND));
+        CommitResult adoption = lab.commit(net("a", "{'vlan':10,'mtu':1500,'service':{'adopt':true}}"));
+        CommitResult deletion = lab.commit(ALICE, DELETE_A);
+        lab.restart();
+
+        lab.undo(ALICE, deletion);
+        lab.undo(ADMIN, adoption);
+        assertThat(lab.get("core", VLAN)).isEqualTo(BY_HAND);
+    }
+
+    @Test
+    void anUndoTakesDetachedValuesBackUnlessTheyHaveChanged() {
+        lab.commit(A);
+        CommitResult detaching = lab.commit(put("acme", "/net[name=a]/service/mode", "'detached'"));
+        CommitResult edit = lab.commit(put("core", MTU, "9000"));
+        assertThatThrownBy(() -> lab.undo(ADMIN, detaching)).hasMessageContaining("a person has set");
+        lab.undo(ADMIN, edit);
+        assertThatThrownBy(() -> lab.undo(ALICE, detaching)).hasMessageContaining("cannot adopt or detach");
+
+        lab.undo(ADMIN, detaching);
+        lab.commit(ALICE, DELETE_A);
+        assertThat(lab.get("core", "/")).isEqualTo("{}");
+    }
+
+    @Test
+    void anUndoRestoresPositionsInOrderedLists() {
+        String byHand = "[{'name':'x'},{'name':'acme-b'},{'name':'y'},{'name':'acme-a'},{'name':'z'}]";
+        String adopting = "{'vlan':10,'filtered':true,'service':{'adopt':true}}";
+        lab.commit(put("core", "/acl", byHand));
+        CommitResult adoption = lab.commit(net("a", adopting), net("b", adopting));
+        String adopted = lab.get("core", "/acl");
+
+        lab.undo(ALICE, lab.commit(ALICE, delete("acme", "/net")));
+        assertThat(lab.get("core", "/acl")).isEqualTo(adopted).isNotEqualTo(byHand);
+        lab.undo(ADMIN, adoption);
+        assertThat(lab.get("core", "/acl")).isEqualTo(byHand);
     }
 
     @Test

@@ -46,6 +46,7 @@ class TemplateFaultsTest {
             instances: /net | instances: /net/host | line 3: the list /net/host lacks
             model: box      | model: system        | line 5: a service cannot use
             leaf: number    | leaf: mtu            | gives a pool
+            100..199        | 9..1                 | neither a rising range
             name: hosts     | name: vlan           | line 13: two rules
             rules:          | rules: [             | line
             """)

@@ -30,7 +30,8 @@ record HandChange(
         List<Edit> edits,
         List<Path> namedPaths,
         Predicate<YangInstanceIdentifier> written,
-        boolean isMigration) {
+        boolean isMigration,
+        Undone undone) {
 
     static HandChange of(Workspace workspace, TargetId target) {
         TargetDraft draft = workspace.draft(target);
@@ -45,7 +46,8 @@ record HandChange(
                 draft.edits(),
                 draft.namedPaths(),
                 draft.written(),
-                isMigration);
+                isMigration,
+                new Undone(after.served().model(), workspace.command().undone().get(target)));
     }
 
     /** Git's files and the server's own undos speak only of people's values. What they delete stays while a service claims it. */

@@ -130,7 +130,9 @@ final class InstanceScope implements Bindings {
             throw new DocumentException(
                     selector.line(),
                     "'" + selector.alias() + "' needs one target"
-                            + wanted.map(one -> " '" + one + "'").orElse("")
+                            + wanted.filter(_ -> read.isEmpty())
+                                    .map(one -> " '" + one + "'")
+                                    .orElse("")
                             + " with the model " + model.name() + ", and enterprise "
                             + offer.home().enterprise()
                             + " may use " + (found.isEmpty() ? "none" : found.size()));

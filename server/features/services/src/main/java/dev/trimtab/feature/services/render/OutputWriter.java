@@ -16,11 +16,14 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -36,11 +39,19 @@ final class OutputWriter implements Consumer<TreeDraft> {
     final List<Path> inUse = new ArrayList<>();
 
     private final LoadedModel model;
+    private final Undone undone;
+    private final Set<YangInstanceIdentifier> inFront = new HashSet<>();
     private final Resolution resolution;
 
-    OutputWriter(LoadedModel model, Resolution resolution) {
-        this.model = model;
+    OutputWriter(HandChange hand, Resolution resolution) {
+        this.model = hand.model();
+        this.undone = hand.undone();
         this.resolution = resolution;
+        resolution.writes.forEach((slot, claim) -> {
+            if (slot.at().schema().orderedByUser() && ShapeFiller.hasNegativeOrder(claim.value())) {
+                inFront.add(slot.at().id());
+            }
+        });
     }
 
     boolean hasWork() {
@@ -111,7 +122,8 @@ final class OutputWriter implements Consumer<TreeDraft> {
     }
 
     /** Sorts the members that only services own among the places that they have. People's members stay where they are. */
-    private void sort(TreeDraft draft, Instance list, List<NormalizedNode> members) {
+    private void sort(TreeDraft draft, Instance list, List<NormalizedNode> present) {
+        List<NormalizedNode> members = undone.reorder(list, withNewInFront(list, present), resolution.movable);
         String parent = NodeKey.of(list.path()).parent();
         Map<Integer, Claim> owned = new LinkedHashMap<>();
         for (int i = 0; i < members.size(); i++) {
@@ -126,7 +138,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
                         Comparator.comparing(Claim::value).thenComparing(Claim::node)))
                 .map(Map.Entry::getKey)
                 .toList();
-        if (sorted.equals(places)) {
+        if (sorted.equals(places) && members.equals(present)) {
             return;
         }
         if (!resolution.ordered.getOrDefault(list, false)) {
@@ -138,6 +150,14 @@ final class OutputWriter implements Consumer<TreeDraft> {
             result.set(places.get(i), members.get(sorted.get(i)));
         }
         draft.write(list.id(), node(list.schema(), result));
+    }
+
+    /** New members are appended. Those with a negative order go before people's instead. */
+    private List<NormalizedNode> withNewInFront(Instance list, List<NormalizedNode> members) {
+        return members.stream()
+                .sorted(Comparator.comparing(
+                        member -> !inFront.contains(list.id().node(member.name()))))
+                .toList();
     }
 
     private static NormalizedNode node(SchemaNode list, List<NormalizedNode> members) {

@@ -78,18 +78,28 @@ record Refusals(Command command, Authorizer authorizer) {
         if (command.undo() != Command.Undo.AUTOMATIC
                 && Check.RIGHTS.appliesTo(command.source())
                 && !authorizer.decide(command.principal(), Action.WRITE, target).allows(path)) {
-            throw new Failure.Denied(command.principal().subject() + " may not change " + place(target, path) + ", so "
-                            + name(claim.by().instance()) + " cannot adopt or detach it")
+            throw new Failure.Denied(command.principal().subject() + " cannot adopt or detach the values of "
+                            + name(claim.by().instance()) + ": that needs the right to change "
+                            + (mayRead(target, path) ? place(target, path) : "each of them"))
                     .asException();
         }
     }
 
     /** Says which instance the first violation of a target comes from, if one does. */
     void requireValid(TargetId target, List<Violation> violations, Claims claims, List<Path> inUse) {
-        if (violations.isEmpty() || !mayRead(target, violations.getFirst().path())) {
+        if (violations.isEmpty()) {
             return;
         }
         Path path = violations.getFirst().path();
+        if (!mayRead(target, path)) {
+            if (inUse.stream().anyMatch(entry -> entry.contains(path))) {
+                throw new Failure.FailedPrecondition(
+                                "somebody has added values to the output that would go, at a place that you"
+                                        + " may not see; an administrator has to delete those first, or detach the instance")
+                        .asException();
+            }
+            return;
+        }
         inUse.stream()
                 .filter(entry -> entry.contains(path))
                 .findFirst()

@@ -7,6 +7,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
@@ -27,6 +29,9 @@ final class Resolution {
 
     /** The ordered lists to look at, each with whether services may sort it. Otherwise it has to be sorted already. */
     final Map<Instance, Boolean> ordered = new LinkedHashMap<>();
+
+    /** The members of those lists whose claims change. */
+    final Set<YangInstanceIdentifier> movable = new HashSet<>();
 
     final List<Conflict> conflicts = new ArrayList<>();
     final List<Claim> overwritten = new ArrayList<>();
@@ -56,6 +61,13 @@ final class Resolution {
         Claim old = before.winner(key);
         Claim winner = after.winner(key);
         Optional<Slot> slot = Slot.of(hand.model(), key);
+        slot.filter(found -> found.at().schema().orderedByUser()).ifPresent(member -> {
+            boolean changes = !Objects.equals(old, winner);
+            ordered.merge(member.list(), changes || hand.withdraws() || hand.restores(), Boolean::logicalOr);
+            if (changes) {
+                movable.add(member.at().id());
+            }
+        });
         if (winner != null) {
             slot.ifPresent(found -> meet(found, old, winner));
         } else if (old != null) {
@@ -106,11 +118,22 @@ final class Resolution {
         if (isPreset && winner.by().adopts() && (old == null || !old.by().adopts())) {
             transferred.add(winner);
         }
-        if (slot.at().schema().orderedByUser()) {
-            ordered.merge(slot.list(), !winner.equals(old) || hand.withdraws() || hand.restores(), Boolean::logicalOr);
-        }
         if (!slot.valueFor(winner).equals(value)) {
             settleDifference(slot, value, old, winner);
+        }
+        hand.undone().wasPreset(key).ifPresent(was -> restoreShare(slot, winner, was));
+    }
+
+    /** Makes a deleted value an adopted one again, or a detached one the instance's alone. */
+    private void restoreShare(Slot slot, Claim winner, boolean wasPreset) {
+        NodeKey key = winner.node();
+        if (wasPreset && winner.by().adopts()) {
+            after = after.withPreset(key, true);
+        } else if (!wasPreset && after.preset().contains(key)) {
+            after = after.withPreset(key, false);
+            if (!slot.hasChildren()) { // an entry stays in any case while people have values in it
+                transferred.add(winner);
+            }
         }
     }
 

@@ -73,6 +73,10 @@ record ShapeFiller(XNode context, InstanceScope scope, int order, BiConsumer<Nod
                 : "";
     }
 
+    static boolean hasNegativeOrder(String sortKey) {
+        return (HexFormat.fromHexDigits(sortKey, 0, 2 * Integer.BYTES) ^ Integer.MIN_VALUE) < 0;
+    }
+
     private String canonical(SchemaNode leaf, Text text, String value) {
         LeafType type = leaf.type();
         try {

@@ -24,6 +24,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +89,7 @@ final class TargetOutput {
                 .forEach(claim -> touched.add(claim.node()));
         var resolution = new Resolution(hand, before, claims(), detached(isDetached));
         touched.forEach(resolution::decide);
-        var writer = new OutputWriter(hand.model(), resolution);
+        var writer = new OutputWriter(hand, resolution);
         if (writer.hasWork() || applied != null) {
             workspace.draft(target).setOutput(writer);
         }
@@ -154,8 +155,28 @@ final class TargetOutput {
                 resolution.overwritten.isEmpty() ? withoutOutput(hand.model(), hand.edits()) : hand.edits(),
                 resolution.overwritten,
                 resolution.transferred.stream().map(Claim::node).toList(),
+                sharesBefore(applied),
                 referable,
                 records.changes(workspace.command(), target, applied.touched(), before, after)));
+    }
+
+    /** A node that stays without a claim is people's. */
+    private Map<String, Boolean> sharesBefore(Applied last) {
+        Claims after = last.resolution().claims();
+        NormalizedNode root = workspace.draft(target).after().root();
+        Map<String, Boolean> shares = new LinkedHashMap<>();
+        for (NodeKey node : last.touched()) {
+            boolean had = before.preset().contains(node);
+            boolean has = after.winner(node) != null
+                    ? after.preset().contains(node)
+                    : Slot.of(last.hand().model(), node)
+                            .map(slot -> slot.valueIn(root))
+                            .isPresent();
+            if (had != has && before.winner(node) != null) {
+                shares.put(node.toString(), had);
+            }
+        }
+        return shares;
     }
 
     private List<Claim> changed(Set<NodeKey> touched, Claims after) {
@@ -199,6 +220,7 @@ final class TargetOutput {
                 withoutOutput(model, TreeEdits.edits(Instance.root(model), last.root(), null)),
                 List.of(),
                 List.of(),
+                before.preset().stream().collect(Collectors.toMap(NodeKey::toString, _ -> true)),
                 Set.of(),
                 records.changes(workspace.command(), target, before.preset(), before, Claims.NONE));
     }

@@ -64,6 +64,16 @@ public final class Expressions {
         });
     }
 
+    /** A plain path may ask whether a secret is set: its mask shows that to every reader. */
+    TemplateExpression condition(Node node, XSchema context) {
+        String text = Members.text(node);
+        return compile(
+                text,
+                node.line(),
+                context,
+                Schemas.below(context, text).map(XSchema::node).orElse(null));
+    }
+
     TemplateExpression compile(Node node, XSchema context) {
         return compile(Members.text(node), node.line(), context, null);
     }

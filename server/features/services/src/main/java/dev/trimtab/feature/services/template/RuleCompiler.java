@@ -73,7 +73,7 @@ final class RuleCompiler {
                 .forEach(one ->
                         expressions.declare(one.alias(), one.model().validator().schema(), one.line()));
         rule.find("for-each").ifPresent(this::addLoops);
-        rule.find("when").ifPresent(node -> add(new Rule.When(expressions.compile(node, context))));
+        rule.find("when").ifPresent(node -> add(new Rule.When(expressions.condition(node, context))));
         if (rule.find("must").isPresent() || rule.find("error-message").isPresent()) {
             add(new Rule.Must(
                     expressions.compile(rule.require("must"), context),

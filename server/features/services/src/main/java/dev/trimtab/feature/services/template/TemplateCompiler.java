@@ -4,10 +4,12 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Node;
+import dev.trimtab.engine.type.IpPrefix;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.xpath.Place;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.model.ModelId;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,10 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Compiles everything of a template but its rules. */
 final class TemplateCompiler {
     private static final int RULES_MAX = 200;
+    private static final Pattern RANGE = Pattern.compile("(-?\\d{1,20})\\.\\.(-?\\d{1,20})");
 
     private final Header header;
     private final Members document;
@@ -100,7 +105,17 @@ final class TemplateCompiler {
         Text range = members.find("pool")
                 .map(text -> new Expressions(models, instances).text(text, entry))
                 .orElse(null);
+        if (range != null && range.expressions().isEmpty() && !isPool(range.source())) {
+            throw range.fault("is neither a rising range, such as 800..899, nor a prefix");
+        }
         return new Template.Pool(entry, leaf, range, length);
+    }
+
+    private static boolean isPool(String text) {
+        Matcher range = RANGE.matcher(text);
+        return range.matches()
+                ? new BigInteger(range.group(1)).compareTo(new BigInteger(range.group(2))) <= 0
+                : text.contains("/") && IpPrefix.parse(text) != null;
     }
 
     private List<Rule> rules(XSchema instances) {
