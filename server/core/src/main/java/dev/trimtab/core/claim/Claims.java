@@ -62,10 +62,21 @@ public final class Claims {
         return first != null && first.node().equals(node) ? first : null;
     }
 
+    /** A claim that adopts a node, even if it is overruled. Such claims sort first among those of one priority and value. */
+    public Optional<Claim> adopter(NodeKey node) {
+        return Stream.iterate(from(node), claim -> claim != null && claim.node().equals(node), this::nextValue)
+                .filter(claim -> claim.by().adopts())
+                .findFirst();
+    }
+
+    private @Nullable Claim nextValue(Claim claim) {
+        return claims.ceiling(probe(claim.node(), claim.by().priority(), claim.value() + '\0'));
+    }
+
     /** A claim on the same node with the same priority and another value. */
     public Optional<Claim> rival(Claim winner) {
         int priority = winner.by().priority();
-        return Optional.ofNullable(claims.ceiling(probe(winner.node(), priority, winner.value() + '\0')))
+        return Optional.ofNullable(nextValue(winner))
                 .filter(other ->
                         other.node().equals(winner.node()) && other.by().priority() == priority);
     }
@@ -118,8 +129,7 @@ public final class Claims {
 
     /** Whether services own a node and no person does, so that it goes with its last claim. */
     public boolean isOfServicesAlone(NodeKey node) {
-        Claim winner = winner(node);
-        return winner != null && (winner.by().adopts() || !preset.contains(node));
+        return winner(node) != null && (!preset.contains(node) || adopter(node).isPresent());
     }
 
     /** The claimed nodes that were changed or deleted by hand, and are not restored yet. */

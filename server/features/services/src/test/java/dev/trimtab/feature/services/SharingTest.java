@@ -158,6 +158,20 @@ class SharingTest {
     }
 
     @Test
+    void anAdoptedValueIsNotGivenBackWhileItIsOverruled() {
+        Operation giveBack = delete("acme", "/net[name=a]/service");
+        lab.commit(put("core", VLAN, BY_HAND));
+        lab.commit(net("a", "{'vlan':10,'mtu':1500,'service':{'adopt':true}}"));
+        lab.commit(net("b", "{'vlan':10,'mtu':9000,'priority':1}"));
+        assertThat(lab.refusal(giveBack)).contains("/net[name=b]", "a person has set '1500'");
+
+        lab.commit(delete("acme", "/net[name=b]"));
+        lab.commit(giveBack);
+        lab.commit(DELETE_A);
+        assertThat(lab.get("core", VLAN)).isEqualTo(BY_HAND);
+    }
+
+    @Test
     void anUndoTakesDetachedValuesBackUnlessTheyHaveChanged() {
         lab.commit(A);
         CommitResult detaching = lab.commit(put("acme", "/net[name=a]/service/mode", "'detached'"));

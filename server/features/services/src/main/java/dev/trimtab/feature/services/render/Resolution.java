@@ -97,16 +97,32 @@ final class Resolution {
         return hand.claims(slot)
                 || (hand.bringsBack(slot) && !before.overridden().contains(key))
                 || (before.preset().contains(key)
-                        && (!old.by().adopts() || hand.command().isUndoForAdapters() || keepsDeciding(old)));
+                        && (hand.command().isUndoForAdapters()
+                                || before.adopter(key).stream().allMatch(this::staysClaimed)));
     }
 
-    private boolean keepsDeciding(Claim old) {
-        Claim winner = after.winner(old.node());
-        return winner != null
-                && (winner.by().adopts()
-                        || after.on(old.node())
-                                .anyMatch(claim -> !claim.by().adopts()
-                                        && claim.by().instance().equals(old.by().instance())));
+    private boolean staysClaimed(Claim adopter) {
+        return after.adopter(adopter.node()).isPresent()
+                || after.on(adopter.node())
+                        .anyMatch(claim ->
+                                claim.by().instance().equals(adopter.by().instance()));
+    }
+
+    /** An adoption begins and ends only with the person's value in the target, not while that is overruled. */
+    private void checkAdoption(Slot slot, Claim winner) {
+        Claim earlier = before.adopter(slot.key()).orElse(null);
+        Claim now = after.adopter(slot.key()).orElse(null);
+        if (earlier == null && now != null) {
+            transferred.add(now);
+            if (!slot.valueFor(now).equals(slot.valueFor(winner))) {
+                conflicts.add(new Conflict.WithService(slot, now, winner));
+            }
+        } else if (earlier != null
+                && now == null
+                && !winner.by().instance().equals(earlier.by().instance())
+                && !slot.valueFor(earlier).equals(slot.valueFor(winner))) {
+            conflicts.add(new Conflict.WithPerson(slot, winner, earlier.value()));
+        }
     }
 
     private void meet(Slot slot, @Nullable Claim old, Claim winner) {
@@ -115,8 +131,8 @@ final class Resolution {
         boolean isPreset = old == null ? value != null && !isOnlyOnTheWay(slot) : isPreset(slot, old);
         after = after.withPreset(key, isPreset).withOverridden(key, false);
         after.rival(winner).ifPresent(other -> conflicts.add(new Conflict.WithService(slot, winner, other)));
-        if (isPreset && winner.by().adopts() && (old == null || !old.by().adopts())) {
-            transferred.add(winner);
+        if (isPreset) {
+            checkAdoption(slot, winner);
         }
         if (!slot.valueFor(winner).equals(value)) {
             settleDifference(slot, value, old, winner);
@@ -127,7 +143,7 @@ final class Resolution {
     /** Makes a deleted value an adopted one again, or a detached one the instance's alone. */
     private void restoreShare(Slot slot, Claim winner, boolean wasPreset) {
         NodeKey key = winner.node();
-        if (wasPreset && winner.by().adopts()) {
+        if (wasPreset && after.adopter(key).isPresent()) {
             after = after.withPreset(key, true);
         } else if (!wasPreset && after.preset().contains(key)) {
             after = after.withPreset(key, false);
@@ -154,7 +170,8 @@ final class Resolution {
     private void settleDifference(Slot slot, @Nullable String value, @Nullable Claim old, Claim winner) {
         NodeKey key = slot.key();
         boolean isPreset = after.preset().contains(key);
-        boolean isAdopted = old != null && (old.by().adopts() || winner.by().adopts()) && !detached.contains(key);
+        boolean isAdopted =
+                old != null && (before.adopter(key).isPresent() || winner.by().adopts()) && !detached.contains(key);
         if (old != null && !Objects.equals(value, slot.valueIn(hand.before()))) {
             if (value == null && (hand.withdraws() || (isPreset && !old.value().equals(winner.value())))) {
                 after = after.withPreset(key, false);
